@@ -74,7 +74,7 @@ if [ -n "${THOROUGH:-}" ]; then page+=('then' "lecture=node $web/lecture.mjs $bi
 
 case $1 in
 test)
-    echo "On two cores, the tests take about 3 minutes. Their first build takes 5 more after make try, and 9 without it."
+    echo "On two cores, the tests take about 2 minutes. Their first build takes 5 more after make try, and 9 without it."
     if has_optimized_build; then
         assets/scripts/build.sh tests
     else

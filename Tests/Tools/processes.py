@@ -16,6 +16,8 @@ from concurrent.futures import ThreadPoolExecutor
 SLOW = r"InTmux$|OnBoth$"
 # The longest of each kind, which would otherwise end last and leave a core idle.
 FIRST = r"Lesson|^(EffectRunner|RaftSimulator)Tests"
+# Starting a process costs as much as several quick tests. So of the quick tests, only this module's are split by suite.
+LARGEST = "ProgramTests."
 PASSED = re.compile("^✔ Test (?!run ).* passed after .*\n".encode(), re.MULTILINE)
 RUNS_ALL = os.environ.get("RAFT_TUI_ALL_TESTS") == "1"
 EVENT_OPTIONS = ["--event-stream-version", "0", "--event-stream-output-path"]
@@ -26,7 +28,8 @@ def batches(tests, by_module):
     found = {}
     for test in sorted(tests, key=lambda test: (not is_slow(test), not re.search(FIRST, test))):
         is_alone = RUNS_ALL and is_slow(test)
-        start = test.split(".")[0] + "." if by_module else test if is_alone else test.split("/")[0] + "/"
+        shares_module = by_module or not RUNS_ALL and not test.startswith(LARGEST)
+        start = test.split(".")[0] + "." if shares_module else test if is_alone else test.split("/")[0] + "/"
         found.setdefault(start, []).append(test)
     return found
 

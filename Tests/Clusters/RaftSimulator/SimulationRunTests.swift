@@ -17,7 +17,7 @@ struct SimulationRunTests {
         }
     }
 
-    @Test("later seeds also use setnx, with both of its answers, and earlier ones never do")
+    @Test("later seeds also use setnx, with both of its answers, and earlier ones never do", .long)
     func setIfAbsent() {
         let last = FaultProfile.lastSeedWithoutSetIfAbsent
         #expect((1...last).allSatisfy { FaultProfile(seed: $0).writesIfAbsent == 0 })

@@ -1,4 +1,5 @@
 import ClusterControl
+import Effort
 import Lessons
 import RaftEvents
 import Testing
@@ -62,11 +63,11 @@ struct EverydayWordsTests {
 
     @Test(
         "no suggestion leads from a harmless word to a fault",
-        arguments: [
+        arguments: Effort.sample(of: [
             "cat", "but", "out", "cute", "will", "fill", "wide", "pipe", "paste", "cause", "lower", "less", "lost",
             "hole",
             "old", "rest", "desk", "move", "crop", "shop", "trash", "town", "clock", "bread",
-        ])
+        ]))
     func harmless(word: String) {
         let suggestion = error(word + " 1").split(separator: "'").dropFirst(3).first.map {
             Vocabulary.name(of: "\($0)")

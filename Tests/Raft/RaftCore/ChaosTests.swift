@@ -6,7 +6,7 @@ import Testing
 /// checked against the paper's Figure 3, so that no crash hides a violation.
 struct ChaosTests {
     @Test(
-        "the five safety properties and reads hold through crashes and lost, duplicated or reordered messages",
+        "the five safety properties and reads hold through crashes and lost, duplicated or reordered messages", .long,
         arguments: Effort.sample(of: 0..<8))
     func safety(batch: UInt64) throws {
         for seed in (batch * 25)..<(batch * 25 + 25) {

@@ -9,7 +9,8 @@ import Testing
 /// The dashboard knows the nodes only by their events, so the state that `ClusterState` derives from these must be
 /// correct.
 struct ClusterStateTests {
-    @Test("the state derived from events always equals the nodes' own state", arguments: Effort.sample(of: 0..<10))
+    @Test(
+        "the state derived from events always equals the nodes' own state", .long, arguments: Effort.sample(of: 0..<10))
     func truth(seed: UInt64) {
         var random = Generator(seed: seed)
         var bench = NodeBench(seed % 2 == 0 ? 3 : 5)

@@ -1,4 +1,5 @@
 import ByteCoding
+import Effort
 import RaftCore
 import Testing
 
@@ -72,7 +73,7 @@ struct DamageTests {
     }
 
     @Test(
-        "with any file emptied or cut short, the log is complete or rejected",
+        "with any file emptied or cut short, the log is complete or rejected", .long,
         arguments: [100, 4_000, 1 << 17], [10, 3_000, 40_000])
     func cutAnywhere(segmentBytesMax: Int, size: Int) throws {
         var (log, _) = try Log.open(on: MemoryDisk(), segmentBytesMax: segmentBytesMax)
@@ -98,7 +99,7 @@ struct DamageTests {
         }
     }
 
-    @Test("unsynced writes may be missing from any sector on, if the file still has its synced length")
+    @Test("unsynced writes may be missing from any sector on, if the file still has its synced length", .long)
     func legalEnds() throws {
         for size in [10, 700, 40_000] {
             var (log, before) = try log(ofLength: 512)

@@ -133,7 +133,7 @@ struct CalmTests {
     }
 
     @Test(
-        "Alt in a half-typed line keeps the line, and leaves the cluster alone",
+        "Alt in a half-typed line keeps the line, and leaves the cluster alone", .long,
         arguments: Effort.sample(of: [".", "x", "X", "=", "q"]))
     func alt(letter: Character) {
         let session = SimulatedSession()

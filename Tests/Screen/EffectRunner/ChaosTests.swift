@@ -57,7 +57,7 @@ struct ChaosTests {
     }
 
     @Test(
-        "a node that the user has wiped, or revived and killed again, stays down",
+        "a node that the user has wiped, or revived and killed again, stays down", .long,
         arguments: [["wipe"], ["revive", "kill"]])
     func takenOver(names: [String]) throws {
         let session = try session(with: .kill)
@@ -68,7 +68,7 @@ struct ChaosTests {
     }
 
     @Test(
-        "a command for all nodes takes over the node that chaos has stopped in the same way",
+        "a command for all nodes takes over the node that chaos has stopped in the same way", .long,
         arguments: [(CommandName.kill, "kill all"), (.kill, "power all"), (.pause, "pause all")])
     func allNodes(name: CommandName, line: String) throws {
         let session = try session(with: name)
@@ -80,7 +80,7 @@ struct ChaosTests {
         #expect(Faults(session.present).nodes.allSatisfy { $0.isAwake })
     }
 
-    @Test("simulated nodes that go back into a random fault have it repaired, although chaos is off")
+    @Test("simulated nodes that go back into a random fault have it repaired, although chaos is off", .long)
     func branch() {
         let session = SimulatedSession(standsInForReal: false)
         session.type("%", every: 0.5)

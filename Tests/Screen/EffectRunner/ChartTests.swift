@@ -260,7 +260,7 @@ struct ChartTests {
         }
     }
 
-    @Test("Left skips the calls of HTTP traffic")
+    @Test("Left skips the calls of HTTP traffic", .long)
     func leftOverHTTP() {
         let session = SimulatedSession()
         writeOverHTTP(30, every: 0.1, in: session)

@@ -24,7 +24,7 @@ struct ClientsPaneTests {
         return session
     }
 
-    @Test("one key starts traffic in real time, and brings the earlier pace back")
+    @Test("one key starts traffic in real time, and brings the earlier pace back", .long)
     func trafficKey() {
         let session = SimulatedSession(isPaced: true)
         session.type("&", every: 1)
@@ -49,7 +49,7 @@ struct ClientsPaneTests {
             session.present.load == nil && session.model.speed.text == "auto 1/3" && session.present.rate == 1.0 / 3)
     }
 
-    @Test("a what-if from before the traffic has the earlier pace, and the real nodes keep real time")
+    @Test("a what-if from before the traffic has the earlier pace, and the real nodes keep real time", .long)
     func paceOfWhatIf() {
         let session = SimulatedSession(isPaced: true)
         session.command("set x 1")
@@ -62,7 +62,7 @@ struct ClientsPaneTests {
         #expect(session.present.load != nil && session.present.rate == 1)
     }
 
-    @Test("a typed load keeps the pace, and a lesson or a reset during the key's traffic gets the earlier one")
+    @Test("a typed load keeps the pace, and a lesson or a reset during the key's traffic gets the earlier one", .long)
     func pace() {
         let typed = SimulatedSession(isPaced: true)
         typed.command("load 20/s")
@@ -104,7 +104,7 @@ struct ClientsPaneTests {
         #expect(answers.count > 600)
     }
 
-    @Test("an outage has its length while it lasts, and then a line in the history")
+    @Test("an outage has its length while it lasts, and then a line in the history", .long)
     func outage() {
         let session = SimulatedSession(nodes: 3, size: Self.large)
         session.type("&", every: 0.5)
@@ -141,7 +141,7 @@ struct ClientsPaneTests {
         #expect(session.model.run.chronicle.service.outages(since: .zero).map(\.length.outageText) == ["5.0 s"])
     }
 
-    @Test("on a phone's screen, the roles are shortened to words that can still be read")
+    @Test("on a phone's screen, the roles are shortened to words that can still be read", .long)
     func narrowStrip() {
         let screen = failover(size: Size(rows: 30, columns: 44)).screen
         for role in ["LEADER", "follower", "down"] { #expect(screen.contains(" \(role) "), "\(screen)") }
@@ -245,7 +245,7 @@ struct ClientsPaneTests {
         #expect(!session.hasQuit && !session.screen.contains("Clients"))
     }
 
-    @Test("the load's rate is in a corner while the pane is closed")
+    @Test("the load's rate is in a corner while the pane is closed", .long)
     func corner() {
         let session = SimulatedSession(size: Self.large)
         session.type("&", every: 1.5)
@@ -266,7 +266,7 @@ struct ClientsPaneTests {
             "\(session.screen)")
     }
 
-    @Test("a client says that it remembers a replaced leader, and the write that it sent there gets its fate")
+    @Test("a client says that it remembers a replaced leader, and the write that it sent there gets its fate", .long)
     func remembered() {
         let session = SimulatedSession(size: Self.large)
         session.command("option checkquorum off", "set a 1")

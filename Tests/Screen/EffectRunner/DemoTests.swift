@@ -23,7 +23,7 @@ struct DemoTests {
         return session
     }
 
-    @Test("the first minute works whichever node leads", arguments: [3, 5], paces)
+    @Test("the first minute works whichever node leads", arguments: Effort.isWhole ? [3, 5] : [5], paces)
     func firstMinute(nodes: Int, pace: Double) throws {
         for seed in Effort.rounds(4, thorough: 4) {
             let session = session(nodes: nodes, seed: seed)

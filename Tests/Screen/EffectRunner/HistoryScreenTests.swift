@@ -97,7 +97,7 @@ struct HistoryScreenTests {
         #expect(session.screen.contains(value), "\(session.screen)")
     }
 
-    @Test("a click on a line shows its moment, and a later line leads forward again")
+    @Test("a click on a line shows its moment, and a later line leads forward again", .long)
     func click() throws {
         let session = demo(rows: 40, columns: 120)
         func click(on text: String) throws {

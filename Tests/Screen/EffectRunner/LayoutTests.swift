@@ -18,7 +18,7 @@ struct LayoutTests {
     private let usual = Size(rows: 24, columns: 80)
 
     @Test(
-        "nothing overlaps, and each node shows its role, term and indices, in every window",
+        "nothing overlaps, and each node shows its role, term and indices, in every window", .long,
         arguments: Effort.rounds(60, thorough: 600))
     func places(seed: UInt64) {
         var random = Generator(seed: seed)
@@ -46,7 +46,9 @@ struct LayoutTests {
         }
     }
 
-    @Test("five nodes are tiles at 80x24, in every state of free use", arguments: ["=", "X", "||", "i", " ", "3"])
+    @Test(
+        "five nodes are tiles at 80x24, in every state of free use",
+        arguments: Effort.sample(of: ["=", "X", "||", "i", " ", "3"]))
     func usualWindow(keys: String) {
         let session = SimulatedSession()
         let ring = session.model.moment.layout.ring?.seats

@@ -55,7 +55,7 @@ struct OutageTests {
         #expect(abs((outage.start - start).seconds) < 0.1 && outage.length > .milliseconds(200), "\(session.screen)")
     }
 
-    @Test("the short time without a leader in a transfer is an outage")
+    @Test("the short time without a leader in a transfer is an outage", .long)
     func transfer() {
         let session = SimulatedSession()
         session.type("&", every: 1)

@@ -15,7 +15,8 @@ struct OutcomeTests {
 
     private var logs: Picture.Logs { session.model.moment.picture.logs }
 
-    @Test("after the leader's crash, the stores that lack its last committed write are marked", arguments: [0, 1])
+    @Test(
+        "after the leader's crash, the stores that lack its last committed write are marked", .long, arguments: [0, 1])
     func lacking(earlierWrites: Int) {
         session.type(String(repeating: "=", count: earlierWrites), every: 1)
         session.type("=")
@@ -39,7 +40,7 @@ struct OutcomeTests {
         #expect(entries.map { $0.words.hasPrefix("✗") } == [false, hasFailed])
     }
 
-    @Test("the entry that has won a lock keeps its words beside the one that has lost")
+    @Test("the entry that has won a lock keeps its words beside the one that has lost", .long)
     func winner() {
         session.command("set x 1", "set x 2", "kill leader", "set x 3")
         session.wait(1)
@@ -47,7 +48,9 @@ struct OutcomeTests {
         #expect(session.screen.contains(/lock←alice.*✗ nx lock←bob/), "\(session.screen)")
     }
 
-    @Test("a former leader's request for a pre-vote makes no node its follower", arguments: UInt64(1)...4)
+    @Test(
+        "a former leader's request for a pre-vote makes no node its follower",
+        arguments: Effort.sample(of: UInt64(1)...4))
     func follows(seed: UInt64) {
         let session = SimulatedSession(seed: seed)
         session.command("transfer 1", "hold-timer 2", "kill 3 4 5")

@@ -17,7 +17,7 @@ import Testing
 
 /// Traffic and chaos leave the user's values and faults alone.
 struct OwnerTests {
-    @Test("after a reset, traffic neither costs the old cluster nor replaces it in the saved run")
+    @Test("after a reset, traffic neither costs the old cluster nor replaces it in the saved run", .long)
     func trafficAfterReset() throws {
         let session = SimulatedSession()
         session.command("set mine 7", "reset")
@@ -29,7 +29,7 @@ struct OwnerTests {
     }
 
     @Test(
-        "after a reset, a cluster with entries but without a value doesn't replace the old one in the saved run",
+        "after a reset, a cluster with entries but without a value doesn't replace the old one in the saved run", .long,
         arguments: ["add 6", "set b 1 via"])
     func entriesAfterReset(line: String) {
         let session = SimulatedSession()
@@ -68,7 +68,7 @@ struct OwnerTests {
         }
     }
 
-    @Test("u u undoes a reset, also if a random fault comes before or between the presses", arguments: [0.5, 0])
+    @Test("u u undoes a reset, also if a random fault comes before or between the presses", .long, arguments: [0.5, 0])
     func chaosAfterReset(delay: Double) {
         let session = SimulatedSession()
         session.command("set mine 7", "reset")
@@ -91,7 +91,7 @@ struct OwnerTests {
         #expect(session.present.nodes.count == (hasValue ? 5 : 3))
     }
 
-    @Test("a resumed run has no traffic, and the traffic's writes don't become the user's")
+    @Test("a resumed run has no traffic, and the traffic's writes don't become the user's", .long)
     func resumedTraffic() throws {
         let session = SimulatedSession()
         session.type("&", every: 1)

@@ -76,11 +76,11 @@ struct RecipeTests {
 
     @Test(
         "a hint in the console names a line to enter, because letters are text there",
-        arguments: [
+        arguments: Effort.sample(of: [
             (["latency 3 200ms", "heal"], Recipe.Goal.usualLatency), (["latency 100ms", "heal"], .usualLatency),
             (["cut 1-2", "loss 3 10%", "heal"], .noLoss), (["kill 3", "heal"], .revival), (["hint"], .course),
             (["speed 1/10", "chaos on"], .realTime),
-        ])
+        ]))
     func console(lines: [String], goal: Recipe.Goal) throws {
         let session = SimulatedSession()
         session.type(">")

@@ -115,7 +115,7 @@ struct RepairTests {
         #expect(film.frames.filter { $0.sentence.contains("said no") }.allSatisfy { $0.screen.contains(/[≠↑]/) })
     }
 
-    @Test("a second follower's repair adds no waiting time")
+    @Test("a second follower's repair adds no waiting time", .long)
     func secondFollower() throws {
         let logs = ["3", "2"].map { "1," + Array(repeating: $0, count: 19).joined(separator: ",") }
         let film = Film("futures \(logs[0]) 1 \(logs[1])")
@@ -159,7 +159,7 @@ struct RepairTests {
         #expect(removal.seconds - conflict.seconds > 3)
     }
 
-    @Test("Shift-Left goes through every step of a repair")
+    @Test("Shift-Left goes through every step of a repair", .long)
     func sentences() {
         let film = Film("futures \(RepairTests.ongaro22)")
         film.enter("timeout 1", andWait: 40)

@@ -13,7 +13,7 @@ import Testing
 struct ScoreTests {
     private let session = SimulatedSession()
 
-    @Test("a test without a single answer gets no tick, and the list shows its score and what to review")
+    @Test("a test without a single answer gets no tick, and the list shows its score and what to review", .long)
     func skipped() {
         session.takeTest("test-clients") { _, _ in nil }
         #expect(session.screen.contains("You answered 0 of 7 questions right, and skipped 7. You need 6 to pass."))
@@ -26,7 +26,7 @@ struct ScoreTests {
         #expect(later.screen.contains(/│  test-clients +\(best: 0 of 7\)/), "\(later.screen)")
     }
 
-    @Test("the result lists each missed question, and its reviews lead back to the test")
+    @Test("the result lists each missed question, and its reviews lead back to the test", .long)
     func review() {
         session.takeTest("test-clients") { number, right in number == 1 ? 1 : number == 3 ? nil : right }
         #expect(session.screen.contains("Question 1, wrong: a read at a new leader"), "\(session.screen)")
@@ -49,7 +49,7 @@ struct ScoreTests {
         #expect(LecturePlan(progress: session.progress).remarks["test-clients"] == "best: 6 of 7")
     }
 
-    @Test("answers are still marked and counted in a later session, and can't be changed there")
+    @Test("answers are still marked and counted in a later session, and can't be changed there", .long)
     func resumed() {
         session.open("test-clients", at: 3)
         session.type("1n")
@@ -61,7 +61,7 @@ struct ScoreTests {
         #expect(later.screen.contains("You answered 6 of 7 questions right. "), "\(later.screen)")
     }
 
-    @Test("a test that was left in the middle continues at its open question, however it is opened")
+    @Test("a test that was left in the middle continues at its open question, however it is opened", .long)
     func unfinished() {
         session.open("test-clients", at: 3)
         session.type("3n")
@@ -113,7 +113,7 @@ struct ScoreTests {
         #expect(session.screen.contains("the choices are 1-3"))
     }
 
-    @Test("the course ends with the scores of its tests, and with what is unfinished")
+    @Test("the course ends with the scores of its tests, and with what is unfinished", .long)
     func endOfCourse() {
         let finished = Course.items.map(\.name).filter { !["snapshot", "test-safety", "test-members"].contains($0) }
         let student = SimulatedSession(progress: Set(finished))

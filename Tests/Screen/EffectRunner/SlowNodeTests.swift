@@ -44,7 +44,7 @@ struct SlowNodeTests {
 
     @Test(
         "the headline tells a slow minority from a slow leader, and a node's links from others",
-        arguments: [
+        arguments: Effort.sample(of: [
             (
                 ["latency 2 200ms", "latency 3 200ms"],
                 "n1 leads term 2, and can commit. n2 and n3 are slow: a message takes up to 200 ms."
@@ -52,7 +52,7 @@ struct SlowNodeTests {
             (["latency 3 60ms", "latency 4-5 90ms"], "up to 60 ms. The link between n4 and n5 is slow."),
             (["freeze", "latency 2 200ms", "latency 3 200ms", "kill 4"], "A round trip is longer"),
             (["freeze", "latency 1 200ms"], "n1 leads term 2. n1 is slow: a message takes up to 200 ms. A round trip"),
-        ])
+        ]))
     func headline(lines: [String], words: String) {
         let session = SimulatedSession()
         for line in ["transfer 1"] + lines { session.command(line) }

@@ -155,7 +155,9 @@ struct StorePaneTests {
         #expect(session.model.run.viewport.filter == "vote" && session.model.run.viewport.keyList.filter.isEmpty)
     }
 
-    @Test("Enter shows the chosen key and each of its values whole", arguments: [Size(rows: 24, columns: 50)] + sizes)
+    @Test(
+        "Enter shows the chosen key and each of its values whole",
+        arguments: Effort.sample(of: [Size(rows: 24, columns: 50)] + sizes))
     func whole(size: Size) {
         let session = start(size)
         let (key, values) = (RealData.path.texts(1, seed: 1)[0] + "/and/more", RealData.json.texts(2, seed: 1))
@@ -181,7 +183,7 @@ struct StorePaneTests {
         #expect(session.model.overlays.top?.traits.page == .key(Bytes("b".utf8)))
     }
 
-    @Test("store separates nodes whose difference is beyond the first keys, and names that key")
+    @Test("store separates nodes whose difference is beyond the first keys, and names that key", .long)
     func storeCommand() {
         let session = start()
         for number in 10...30 { set("k\(number)", "1", in: session) }

@@ -59,7 +59,7 @@ struct SuspensionTests {
         #expect(old?.isClosed == true && session.screen.contains("there is no fault to undo"))
     }
 
-    @Test("the list of questions says what becomes of the cluster", arguments: [false, true])
+    @Test("the list of questions says what becomes of the cluster", .long, arguments: [false, true])
     func fate(isTraced: Bool) {
         session.model.setup.isTraced = isTraced
         session.type("F")
@@ -88,7 +88,7 @@ struct SuspensionTests {
     }
 
     @Test(
-        "a typed speed is constant afterwards, unless a task has refused it",
+        "a typed speed is constant afterwards, unless a task has refused it", .long,
         arguments: [("lesson election", false), ("lesson task two-down", true)])
     func typedSpeed(line: String, isAutomatic: Bool) {
         session.command("speed auto", line)

@@ -260,7 +260,7 @@ struct TaskTests {
         #expect(task?.script == script)
     }
 
-    @Test("a solved task leads to the next item, and a story returns to the task")
+    @Test("a solved task leads to the next item, and a story returns to the task", .long)
     func onwards() {
         open("two-leaders")
         play(["t||3t", "n"])

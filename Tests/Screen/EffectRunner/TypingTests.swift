@@ -29,7 +29,7 @@ struct TypingTests {
     }
 
     @Test(
-        "a second after s, a word of the course is a search, and a slowly typed command is still a command",
+        "a second after s, a word of the course is a search, and a slowly typed command is still a command", .long,
         arguments: Effort.sample(of: [
             ("leader", true), ("election", true), ("test", true), ("quorum", true), ("sync", true), ("et x 1", false),
             ("tatus", false), ("ave a", false), ("peed 1", false),
@@ -51,7 +51,7 @@ struct TypingTests {
         #expect(session.line == nil && session.screen.contains("basics"))
     }
 
-    @Test("a key right after q q acts on the cluster that has come back", arguments: [0, 0.1, 0.5])
+    @Test("a key right after q q acts on the cluster that has come back", .long, arguments: [0, 0.1, 0.5])
     func afterLeaving(pause: Double) {
         session.type("=(X", every: 0.5)
         session.type("qq", every: pause)
@@ -61,10 +61,11 @@ struct TypingTests {
 
     @Test(
         "a link may be written with an arrow",
-        arguments: [
-            ("1->2", ["12"]), ("n1→n2", ["12"]), ("1 -> 2", ["12"]), ("n1 → n2", ["12"]), ("1<-2", ["21"]),
-            ("1<->2", ["12", "21"]), ("n1–n2", ["12", "21"]), ("1-><2", []),
-        ] as [(String, [String])])
+        arguments: Effort.sample(
+            of: [
+                ("1->2", ["12"]), ("n1→n2", ["12"]), ("1 -> 2", ["12"]), ("n1 → n2", ["12"]), ("1<-2", ["21"]),
+                ("1<->2", ["12", "21"]), ("n1–n2", ["12", "21"]), ("1-><2", []),
+            ] as [(String, [String])]))
     func arrow(link: String, cut: [String]) {
         session.command("cut \(link)")
         #expect(

@@ -54,13 +54,13 @@ struct HistoryTests {
 
     @Test(
         "a command has one line, which names its nodes",
-        arguments: [
+        arguments: Effort.sample(of: [
             ("kill 2 3", "n2 and n3 were killed."),
             ("partition 1,2,3 | 4,5", "The network was split: n1,n2,n3 | n4,n5."),
             ("isolate 4", "n4 was cut off from all other nodes."), ("disk 2 stall", "n2's disk stalled."),
             ("noop leader", "The command \"noop n1\" was given."),
             ("snapshot leader", "n1 took a snapshot up to entry 2."),
-        ])
+        ]))
     func commands(command: String, line: String) throws {
         #expect(try lines(after: [command]) == [line])
     }

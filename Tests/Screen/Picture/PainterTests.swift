@@ -53,7 +53,9 @@ struct PainterTests {
         }
     }
 
-    @Test("no wall runs into a tile, however the ring is divided", arguments: Effort.sample(of: 2...9), pictureSizes)
+    @Test(
+        "no wall runs into a tile, however the ring is divided", .long, arguments: Effort.sample(of: 2...9),
+        pictureSizes)
     func wallsAndCards(count: Int, size: Size) {
         guard let ring = Layout(size, Layout.Needs(nodes: count)).ring else { return }
         let nodes = (1...count).map { NodeID($0) }
@@ -120,7 +122,7 @@ struct PainterTests {
     }
 
     @Test(
-        "the commit mark never stands at an earlier index, and a short log isn't drawn as empty",
+        "the commit mark never stands at an earlier index, and a short log isn't drawn as empty", .long,
         arguments: Effort.sample(of: pictureSizes))
     func gaps(size: Size) throws {
         var session = try Session.led()
@@ -133,7 +135,7 @@ struct PainterTests {
     }
 
     @Test(
-        "a link within a side goes around the wall", arguments: 1...5,
+        "a link within a side goes around the wall", .long, arguments: 1...5,
         [Size(rows: 24, columns: 80), Size(rows: 36, columns: 120)])
     func detours(isolated: Int, size: Size) throws {
         var session = try Session.led()
@@ -149,7 +151,7 @@ struct PainterTests {
         }
     }
 
-    @Test("an isolated leader that was replaced has its note", arguments: 1...5)
+    @Test("an isolated leader that was replaced has its note", arguments: Effort.sample(of: 1...5))
     func note(leader: Int) throws {
         var session = try Session.led()
         if leader > 1 { try session.run("transfer \(leader)") }

@@ -1,3 +1,4 @@
+import Effort
 import Foundation
 import Terminal
 import Testing
@@ -87,7 +88,7 @@ struct ANSITests {
         }
     }
 
-    @Test("a terminal that receives a canvas shows it")
+    @Test("a terminal that receives a canvas shows it", .long)
     func whole() {
         for canvas in story(300) {
             var terminal = Interpreter(canvas.size)
@@ -96,7 +97,7 @@ struct ANSITests {
         }
     }
 
-    @Test("a terminal that receives only the changes shows the next canvas")
+    @Test("a terminal that receives only the changes shows the next canvas", .long)
     func differences() {
         var terminal = Interpreter(Size(rows: 5, columns: 17))
         var shown = Canvas(Size(rows: 5, columns: 17))
