@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs the parts of the tests at the same time, because many tests wait. Prints their progress, a line when a part ends,
-# what has failed in it, and at the end the counts of all parts. The whole output of each part is in .build/logs.
+# what has failed in it, and at the end the failures and counts of all parts. The whole output of each is in .build/logs.
 #
 # usage: run.sh [--ending TEXT] [then] [--after 'NAME...'] NAME=COMMAND...
 #
@@ -72,7 +72,7 @@ shorten() {
     done
 }
 
-passed=0 failed=0 status=0
+passed=0 failed=0 status=0 failures=''
 
 # report INDEX: prints the result of a part that has ended, and adds it to the counts.
 report() {
@@ -100,6 +100,13 @@ report() {
     grep -aE ': (Fatal error|Precondition failed|Assertion failed)' "$log" | shorten
     grep -aE "$failed_line" "$log" || echo "it ended with status $result"
     echo "the whole output is in $log"
+    failures+=$(summarize_failures "$name")$'\n'
+}
+
+# summarize_failures NAME: prints a part's first failures in short, for a reader who sees only the end of the output.
+summarize_failures() {
+    echo "failed in $1:"
+    { grep -aE -m 4 "$failed_line|^✘ .* recorded an issue" "$log" || tail -n 4 "$log"; } | cut -c 1-400 | sed 's/^/  /'
 }
 
 # Prints the five Swift tests that took longest. Tests run beside each other, so a time includes waiting for a core.
@@ -138,7 +145,8 @@ while [ ${#names[@]} -gt 0 ]; do
 done
 # An error of the shell ends only the loop.
 [ ${#names[@]} -eq 0 ] || stop 1
-print_slowest
+[ -n "$failures" ] || print_slowest
+printf '%s' "$failures"
 echo "total: $passed passed, $failed failed"
 [ -z "$ending" ] || echo "$ending"
 exit $status

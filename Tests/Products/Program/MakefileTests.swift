@@ -97,6 +97,14 @@ struct MakefileTests {
         #expect(output.contains("slowest:\n\(lines)total"), "\(output)")
     }
 
+    @Test(
+        "a run ends with what has failed",
+        arguments: [("echo FAILED: x; seq 9", "FAILED: x"), ("echo no such file; false", "no such file")])
+    func failuresComeLast(command: String, reason: String) throws {
+        let output = try shell("Tests/Tools/run.sh 'a=\(command)' then b=true").output
+        #expect(output.hasSuffix("failed in a:\n  \(reason)\ntotal: 1 passed, 1 failed\n"), "\(output)")
+    }
+
     @Test("a run fails if its own script has an error")
     func errorOfRunner() throws {
         #expect(try shell("PROGRESS_SECONDS=0.5 Tests/Tools/run.sh a=false").status == 1)
