@@ -92,14 +92,23 @@ struct KeepingInTmux {
 
     @Test("--plain in a terminal saves its values too, also after a resume", .long, arguments: ["", "--simulated"])
     func plain(arguments: String) throws {
-        for (options, key) in [("--plain -n 1 \(arguments)", "first"), ("--resume", "second")] {
-            try tmux.shell(
-                "clear; \(Program.path) \(options)",
-                until: options.contains("resume") && !arguments.isEmpty ? "The end." : "becomes leader")
-            try tmux.type("set \(key) 1\nkeys\n", until: key == "first" ? "ok first" : "ok first second")
+        func open(_ options: String, until answer: String) throws {
+            // The last run has printed the same lines.
+            try tmux.shell("clear")
+            try tmux.wait("an empty screen") { $0.split(separator: "\n") == ["$"] }
+            try tmux.shell("\(Program.path) \(options)", until: answer)
+        }
+        func writeAndQuit(_ key: String) throws {
+            try tmux.type("set \(key) 1\n")
+            try tmux.wait("the write's answer") { $0.contains(try Regex("(?s)» set \(key) 1.*c\\d+: ok")) }
             try tmux.type("quit\n", until: "To continue where you were")
         }
-        try tmux.shell("clear; \(Program.path) --resume", until: arguments.isEmpty ? "becomes leader" : "The end.")
+        let resumed = arguments.isEmpty ? "becomes leader" : "The end."
+        try open("--plain -n 1 \(arguments)", until: "becomes leader")
+        try writeAndQuit("first")
+        try open("--resume", until: resumed)
+        try writeAndQuit("second")
+        try open("--resume", until: resumed)
         try tmux.type("keys\n", until: "ok first second")
     }
 
