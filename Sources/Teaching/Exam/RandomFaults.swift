@@ -35,7 +35,7 @@ package struct RandomFaults: Sendable {
         let node = 1 + random.below(5)
         let other = 1 + (node + random.below(4)) % 5
         return switch random.below(7) {
-        case 0, 1: "isolate leader"
+        case 0, 1: "wait leader within 60s\nisolate leader"
         case 2: "isolate \(node)"
         case 3: "cut \(node)>\(other)"
         case 4:

@@ -1,9 +1,12 @@
 import Shell
 import TestSupport
+import Effort
 import Essentials
 import OutsideView
 import ProgramCluster
+import RaftSimulator
 import Script
+import ScriptPlayer
 import Testing
 
 @testable import Exam
@@ -43,6 +46,18 @@ struct ExamTests {
         let commands = try ["./a/node", "./a node", "./a_node", "./a/node -x"].map { try ProgramCommand($0) }
         let files = try commands.map { try folder.files(for: question, of: $0) }
         #expect(Set(files).count == files.count && files[0].hasSuffix("/a-node/late-term"))
+    }
+
+    @Test(
+        "every fault of a random scenario happens, so that correct nodes pass it with run", .long,
+        arguments: Effort.rounds(40, thorough: 400))
+    func randomFaults(seed: UInt64) throws {
+        // Like a student's nodes, these are often without a leader for a while.
+        let slowNodes = "cluster 5\noption prevote off\noption election-timeout 1s..2s"
+        let text = RandomFaults(seed: seed).text.replacing("cluster 5", with: slowNodes)
+        var rehearsal = Rehearsal(try Script(parsing: text, nodes: nil))
+        let outcome = rehearsal.play(on: SimulatedCluster(.init(seed: seed)))
+        #expect(rehearsal.player.report(of: outcome) == ["passed: 2 expectations"])
     }
 
     @Test("a script waits longer for slow nodes, and only its waits change")
