@@ -2,6 +2,7 @@ import KeyValue
 import RaftAudit
 import RaftEvents
 import Script
+import ScriptPlayer
 
 /// Finds the first fault or call that didn't happen among the lines that a program gives to `--plain`. The rules are those
 /// of `run`.
@@ -22,9 +23,7 @@ struct MissedEffects {
             }
     }
 
-    private var failureSoFar: String? {
-        first ?? unanswered.map { "\($0) got no answer: if that is intended, add the line expect result = unknown" }
-    }
+    private var failureSoFar: String? { first ?? unanswered.map(MissedEffect.unanswered) }
 
     /// Notes the next line that isn't empty or a comment.
     mutating func begin(_ text: String, meaning: PromptLine, in state: AuditedState) {
@@ -49,7 +48,7 @@ struct MissedEffects {
     }
 
     mutating func noteRefusal(_ reason: String) {
-        if isFault { first = first ?? "\(line) was refused: \(reason)" }
+        if isFault { first = first ?? MissedEffect.refused(line, because: reason) }
     }
 
     /// Notes that the present line has begun a call without `&`.

@@ -5,7 +5,7 @@ import Script
 
 extension Player {
     /// True if a command was refused or has failed, or if there was a warning.
-    package var hasProblems: Bool { refusalCount + warningCount + failedCalls + failedCommands > 0 }
+    package var hasProblems: Bool { !flaws.isEmpty }
 
     /// Returns the last lines of a run without a screen.
     ///
@@ -14,19 +14,19 @@ extension Player {
     package func report(of outcome: Outcome, isStrict: Bool = false) -> [String] {
         switch outcome {
         case .passed(let count):
-            let flaws = flaws(isStrict: isStrict).joined(separator: " and ")
-            return ["passed: \(count.of("expectation", "expectations"))" + (flaws.isEmpty ? "" : ", with \(flaws)")]
+            let counts = flawCounts(isStrict: isStrict).joined(separator: " and ")
+            return ["passed: \(count.of("expectation", "expectations"))" + (counts.isEmpty ? "" : ", with \(counts)")]
         case .failed(let line, let reason): return ["failed: line \(line): \(reason)"] + clusterState.table
         case .unstartable(let reason): return [reason]
         }
     }
 
-    private func flaws(isStrict: Bool) -> [String] {
+    private func flawCounts(isStrict: Bool) -> [String] {
         let counts = [
-            (refusalCount, "refusal", "refusals"),
-            (warningCount, "warning", "warnings"),
-            (isStrict ? failedCalls : uncheckedFailedCalls, "failed call", "failed calls"),
-            (failedCommands + (isStrict ? unfinishedCommands.count : 0), "failed command", "failed commands"),
+            (flaws.refusals, "refusal", "refusals"),
+            (flaws.warnings, "warning", "warnings"),
+            (isStrict ? flaws.failedCalls : flaws.uncheckedFailedCalls, "failed call", "failed calls"),
+            (flaws.failedCommands + (isStrict ? unfinishedCommands.count : 0), "failed command", "failed commands"),
             (omissions.count { $0.refusal == nil }, "when line that never ran", "when lines that never ran"),
         ]
         return counts.filter { $0.0 > 0 }.map { $0.0.of($0.1, $0.2) }

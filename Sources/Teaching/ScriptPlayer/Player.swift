@@ -76,15 +76,7 @@ package struct Player {
     package private(set) var refusals: [String] = []
     /// Those of them that report impossible disks.
     package private(set) var warnings: [String] = []
-    /// The number of calls for which the script has waited, and that got an error or no answer.
-    package private(set) var failedCalls: Int = 0
-    /// The number of those whose result the next line doesn't check.
-    private(set) var uncheckedFailedCalls = 0
-    /// The number of all refusals and warnings so far.
-    private(set) var refusalCount = 0
-    private(set) var warningCount = 0
-    /// The number of transfers and changes of members that have failed. The script doesn't wait for them.
-    package private(set) var failedCommands: Int = 0
+    private(set) var flaws = Flaws()
     package private(set) var openCommands: OpenCommands = OpenCommands()
     package private(set) var script: Script
     var index = 0
@@ -155,7 +147,7 @@ package struct Player {
             noteAnswer(event)
             for outcome in openCommands.apply(event, given: clusterState) where outcome.isFailure {
                 lines.append("\(outcome.command) → \(outcome.text)")
-                failedCommands += 1
+                flaws.failedCommands += 1
             }
             armed.check(auditedState, after: event)
         }
@@ -303,7 +295,7 @@ package struct Player {
             if let warning = script.bootWarning(nodes: clusterState.nodes.count) {
                 lines.append(warning)
                 warnings.append(warning)
-                warningCount += 1
+                flaws.warnings += 1
             }
             cluster.start()
             state = .starting
@@ -442,14 +434,14 @@ package struct Player {
     private mutating func note(_ refusal: CommandError, of text: String, _ command: Command?) {
         refusals.append("\(text) → refused: \(refusal)")
         lines += refusals.suffix(1)
-        refusalCount += 1
-        if command?.name.isRequiredFault == true { miss("\(text) was refused: \(refusal)") }
+        flaws.refusals += 1
+        if command?.name.isRequiredFault == true { miss(MissedEffect.refused(text, because: "\(refusal)")) }
     }
 
     /// Counts a command that the cluster has accepted at first, and refused later.
     package mutating func noteLate(_ refusal: CommandError) {
         lines.append("refused: \(refusal)")
-        refusalCount += 1
+        flaws.refusals += 1
     }
 
     private mutating func miss(_ reason: String) {
@@ -504,12 +496,10 @@ package struct Player {
         lines.append("\(text) → \(answer.result)")
         state = .ready
         guard !answer.result.isAnswer else { return }
-        failedCalls += 1
+        flaws.failedCalls += 1
         guard !isResultChecked else { return }
-        uncheckedFailedCalls += 1
-        if answer.result == .unknown {
-            miss("\(text) got no answer: if that is intended, add the line expect result = unknown")
-        }
+        flaws.uncheckedFailedCalls += 1
+        if answer.result == .unknown { miss(MissedEffect.unanswered(text)) }
     }
 
     /// Runs the commands of triggered lines before the nodes continue.
