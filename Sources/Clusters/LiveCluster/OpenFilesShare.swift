@@ -13,26 +13,33 @@ final class OpenFilesShare {
     private static let total = Mutex(0)
     /// The files for everything else, such as the terminal and a trace.
     private static let others = 28
+    /// The files of a cluster's own event loops.
+    private static let perCluster = 12
+    /// The files of a node's two event loops, its port and its disk.
+    private static let perNode = 9
+    /// A node's connections to another one.
+    private static let perPeer = 2
 
     deinit { release() }
 
-    /// Enlarges the share to what a cluster of this size needs: its own event loops, and for each node two more, its port,
-    /// its disk, and two connections to each other node.
+    /// Enlarges the share to what a cluster of this size needs.
     ///
     /// - Parameter extra: The files that its user needs besides, as for HTTP servers.
     func reserve(nodes: Int, besides extra: Int = 0) throws(CommandError) {
-        let more = max(0, 12 + 9 * nodes + 2 * nodes * (nodes - 1) + extra - count)
+        let connections = Self.perPeer * nodes * (nodes - 1)
+        let more = max(0, Self.perCluster + Self.perNode * nodes + connections + extra - count)
         let limit = System.raiseOpenFilesLimit()
-        let total = Self.total.withLock { $0 }
-        let needed = Self.others + total + more
-        guard needed <= limit else {
-            let need = total > count ? "all clusters need" : nodes.of("node needs", "nodes need")
-            throw CommandError(
-                "only \(limit) open files are allowed, and \(need) \(needed): "
-                    + "raise the limit with ulimit -n \(max(1_024, needed)), or start fewer nodes")
+        try Self.total.withLock { total throws(CommandError) in
+            let needed = Self.others + total + more
+            guard needed <= limit else {
+                let need = total > count ? "all clusters need" : nodes.of("node needs", "nodes need")
+                throw CommandError(
+                    "only \(limit) open files are allowed, and \(need) \(needed): "
+                        + "raise the limit with ulimit -n \(max(1_024, needed)), or start fewer nodes")
+            }
+            guard SpareFiles.suffice(for: more) else { throw CommandError(SpareFiles.shortage(for: "more nodes")) }
+            total += more
         }
-        guard SpareFiles.suffice(for: more) else { throw CommandError(SpareFiles.shortage(for: "more nodes")) }
-        Self.total.withLock { $0 += more }
         count += more
     }
 
