@@ -28,8 +28,11 @@ def batches(tests, by_module):
     found = {}
     for test in sorted(tests, key=lambda test: (not is_slow(test), not re.search(FIRST, test))):
         is_alone = RUNS_ALL and is_slow(test)
-        shares_module = by_module or not RUNS_ALL and not test.startswith(LARGEST)
-        start = test.split(".")[0] + "." if shares_module else test if is_alone else test.split("/")[0] + "/"
+        shares_module = by_module or not (RUNS_ALL or test.startswith(LARGEST))
+        if shares_module:
+            start = test.split(".")[0] + "."
+        else:
+            start = test if is_alone else test.split("/")[0] + "/"
         found.setdefault(start, []).append(test)
     return found
 

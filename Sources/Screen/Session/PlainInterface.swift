@@ -65,8 +65,7 @@ final class PlainInterface: UserInterface {
     var transcript: Transcript { plain.transcript }
     var dashboard: Model? { nil }
     var audiencePort: Int? { nil }
-    /// The state to save; `nil` if the input comes from a file or a program, whose runs must not replace the user's.
-    var attended: Plain? { waitsForResponses ? nil : plain }
+    var attendedPlain: Plain? { waitsForResponses ? nil : plain }
 
     func effect(for successor: Successor) throws(CommandError) -> Effect { try Plain.effect(for: successor) }
     func keepPace() -> Int { 1 }

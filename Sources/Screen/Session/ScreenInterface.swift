@@ -78,7 +78,7 @@ final class ScreenInterface: UserInterface {
     var auditedState: AuditedState { model.auditedState }
     var transcript: Transcript { model.run.chronicle.transcript }
     var dashboard: Model? { model }
-
+    var attendedPlain: Plain? { nil }
     var audiencePort: Int? { audience?.port }
 
     func finish() -> Bool { false }

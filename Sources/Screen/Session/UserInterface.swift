@@ -15,6 +15,9 @@ protocol UserInterface: AnyObject {
     var transcript: Transcript { get }
     /// The dashboard's state; `nil` without a screen.
     var dashboard: Model? { get }
+    /// The state of `--plain` to save; `nil` with a screen, and if the input comes from a file or a program, whose runs
+    /// must not replace the user's.
+    var attendedPlain: Plain? { get }
     /// The port of the audience's page; `nil` unless that is open.
     var audiencePort: Int? { get }
     /// The reason why the last picture, summary or recording wasn't written; `nil` if it was.

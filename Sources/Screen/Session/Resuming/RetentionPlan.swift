@@ -9,6 +9,15 @@ struct RetentionPlan {
     /// The runs whose values are lost, because there would be more than ``RunStore/runsMax``.
     private(set) var evicted: [Int] = []
 
+    /// The order in which runs make room.
+    private enum Worth: Comparable {
+        /// The resumed run after a reset. It stays only while there is room, so it never costs another run its place.
+        case replacedByReset
+        /// A run with only the values of `=` and `@`.
+        case countedValues
+        case chosenValues
+    }
+
     /// - Parameter earlier: The saved runs; `nil` for one that can't be read.
     init(for new: SavedRun, continuing resumed: SavedRun?, wasReset: Bool, among earlier: [SavedRun?]) {
         run = new
@@ -33,9 +42,12 @@ struct RetentionPlan {
             if isSuperseded { superseded.append(index) } else { kept.append(index) }
         }
         guard run.hasValues else { return }
-        // After a reset, the resumed run stays only while there is room, so that it never costs another run its place.
-        func rank(_ index: Int) -> Int { index == predecessor ? 0 : earlier[index]?.hasChosenValue == false ? 1 : 2 }
-        let victims = kept.reversed().sorted { rank($0) < rank($1) }
+        func worth(_ index: Int) -> Worth {
+            if index == predecessor { return .replacedByReset }
+            return earlier[index]?.hasChosenValue == false ? .countedValues : .chosenValues
+        }
+        let oldestFirst = kept.reversed()
+        let victims = oldestFirst.sorted { worth($0) < worth($1) }
         evicted = Array(victims.prefix(max(0, kept.count + 1 - RunStore.runsMax)))
     }
 }

@@ -34,7 +34,7 @@ extension Session {
         while let effect = dashboard?.endOfDetour { execute(effect) }
         settle()
         var farewell = Farewell(program: launch.program, networkOptions: networkOptions)
-        let plain = (interface as? PlainInterface)?.attended
+        let plain = interface.attendedPlain
         guard dashboard != nil || plain != nil else { return true }
         // The file still has the whole session that was being restored.
         if let presenter = stage.presenter, presenter.subject.isRestoring, !presenter.isOver {
