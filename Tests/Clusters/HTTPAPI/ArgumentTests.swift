@@ -63,13 +63,24 @@ import Testing
         #expect(value(of: "n") == "5")
     }
 
-    @Test("other arguments pass, and a header names them")
+    @Test(
+        "a write with any unknown argument changes nothing",
+        arguments: [
+            ("DELETE", "/kv/n?dryRun=All", ""), ("PUT", "/kv/n?append=1", "9"), ("PUT", "/kv/n?replace=false", "9"),
+            ("POST", "/set", #"{"key":"n","value":"9","note":[{"a":"\":"}]}"#), ("POST", "/kv/n/incr?by=2&count=7", ""),
+            ("PUT", "/kv/n?key=other", "9"), ("PUT", "/kv/n?redirect=maybe", "9"), ("GET", "/del?key=n&_=1", ""),
+            ("POST", "/kv/n/cas?read=local", "old=1&new=2"), ("PUT", "/kv/n?ttl=0", "9"),
+        ])
+    func unknown(method: String, target: String, body: String) async throws {
+        let answer = try await site.ask(method, target, body: body)
+        #expect(answer.code == 400 && answer.text.contains("nothing was changed"), "\(answer.text)")
+        #expect(site.node.calls.isEmpty)
+    }
+
+    @Test("other arguments of a read pass, and a header names them")
     func ignored() async throws {
-        let answer = try await site.ask(
-            "POST", "/set?a%0Ab", body: #"{"key":"x","value":"1","note":[{"a":"\":"}],"ttl":0}"#)
-        #expect((answer.code, answer.headers["ignored-arguments"]) == (200, "a%0Ab, note, ttl"))
-        let alike = try await site.ask("POST", "/kv/x/incr?by=2&count=7&iface=a&preview=1&prev_kv=false&overwrite=1")
-        #expect((alike.code, alike.headers["ignored-arguments"]) == (200, "count, iface, preview, prev_kv, overwrite"))
+        let answer = try await site.ask("GET", "/kv?a%0Ab&wait=false")
+        #expect((answer.code, answer.headers["ignored-arguments"]) == (200, "a%0Ab, wait"))
         #expect(try await site.ask("GET", "/kv/x?key=y").headers["ignored-arguments"] == "key")
     }
 

@@ -45,6 +45,14 @@ struct FramingTests {
         try expectRefusal(of: start + offer + headers + "\r\n\r\n3\r\nnew\r\n0\r\n\r\n", 400, naming: "HTTP/1.1\"")
     }
 
+    @Test(
+        "an HTTP/1.0 write is refused if its body has no length",
+        arguments: [
+            "PUT /kv/x HTTP/1.0\r\n\r\n", "POST /kv/x/incr HTTP/1.0\r\n\r\nby=5",
+            "POST /kv/x/incr HTTP/1.0\r\nContent-Type: text/plain\r\n\r\n",
+        ])
+    func unsized(_ request: String) throws { try expectRefusal(of: request, 400, naming: "Content-Length") }
+
     @Test("HTTP/1.0 has no chunks")
     func oldClient() throws {
         let request = "PUT /kv/x HTTP/1.0\r\nConnection: keep-alive\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n"

@@ -10,7 +10,7 @@ import Testing
     @Test(
         "an invalid body is rejected with the reason and an example",
         arguments: [
-            ("", "missing argument 'key'"), ("x", "missing argument 'key'"), (#"{"key":"x""#, "not valid JSON"),
+            ("", "missing argument 'key'"), ("value", "missing argument 'key'"), (#"{"key":"x""#, "not valid JSON"),
             (#"{"key":"x","value":"1"} x"#, "not valid JSON"), (#"{"key":"\ud800","value":"1"}"#, "not valid JSON"),
             ("{\"key\":\"a\nb\",\"value\":\"1\"}", "not valid JSON"),
             (String(repeating: "[", count: 100_000), "not valid JSON"),
@@ -105,7 +105,7 @@ import Testing
         let named = try await site.ask("PUT", "/kv/x", ["Idempotency-Key: a"])
         #expect(named.code == 504)
         #expect(named.text.contains("same Idempotency-Key"))
-        #expect(try await site.ask("PUT", "/kv/x").text.contains("read the key"))
+        #expect(try await site.ask("PUT", "/kv/x").text.contains("a retry may count twice"))
         let read = try await site.ask("GET", "/kv/x")
         #expect(read.code == 504)
         #expect(read.text.contains("timed out"))
@@ -219,7 +219,7 @@ import Testing
         for (method, target, first) in [
             ("PUT", "/kv/x?redirect=1", "/kv/x?redirect=1"), ("GET", "/del?key=x&redirect=1", "/del?key=x&redirect=1"),
             ("PUT", "/kv/%2E%2E?redirect=true", "/behind/a/proxy/kv/..?redirect=true#top"),
-            ("PUT", "/kv/x?redirect=1&note=100%", "/kv/x?redirect=1&note=100%"),
+            ("POST", "/set?redirect=1&key=x&value=100%25", "/set?redirect=1&key=x&value=100%25"),
             ("POST", "/set?key=%C3%A9&value=1&redirect=1", "/set?key=é&value=1&redirect=1"),
         ] {
             let referer = "Referer: http://node-2:9000" + first

@@ -137,7 +137,8 @@ private let host = "Host: localhost\r\n"
         for _ in 1...10 {
             let offer = offers[Int(random.below(UInt64(offers.count)))]
             let body = random.below(2) == 0 ? "" : trap
-            rest += "POST /kv/n/incr HTTP/1.1\r\n\(host)\(offer)Content-Length: \(body.utf8.count)\r\n\r\n\(body)".utf8
+            rest += "PUT /kv/x HTTP/1.1\r\n\(host)\(offer)Content-Length: \(body.utf8.count)\r\n\r\n\(body)".utf8
+            rest += "POST /kv/n/incr HTTP/1.1\r\n\(host)\(offer)\r\n".utf8
         }
         let wire = try await Wire.connect(site.port)
         while !rest.isEmpty {
@@ -145,7 +146,10 @@ private let host = "Host: localhost\r\n"
             try await wire.send(Bytes(rest.prefix(count)))
             rest.removeFirst(count)
         }
-        for number in 1...10 { #expect(try await wire.answer().text == "{\"ok\":true,\"value\":\(number)}\n") }
+        for number in 1...10 {
+            #expect(try await wire.answer().text == "{\"ok\":true}\n")
+            #expect(try await wire.answer().text == "{\"ok\":true,\"value\":\(number)}\n")
+        }
     }
 
     @Test("no request is accepted after one that closes the connection")

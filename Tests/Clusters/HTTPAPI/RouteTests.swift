@@ -60,11 +60,14 @@ import Testing
         #expect(site.node.store[Bytes("lock".utf8)] == Bytes("first".utf8))
     }
 
-    @Test("a browser's prefetch deletes nothing")
-    func prefetch() async throws {
+    @Test(
+        "a prefetch, a preview or an image deletes nothing",
+        arguments: ["Sec-Purpose: prefetch;prerender", "Range: bytes=0-32768", "Accept: image/avif,*/*;q=0.8"])
+    func prefetch(header: String) async throws {
         _ = try await site.ask("PUT", "/kv/x", body: "1")
-        #expect(try await site.ask("GET", "/del?key=x", ["Sec-Purpose: prefetch;prerender"]).code == 403)
-        #expect(try await site.ask("GET", "/kv/x", ["Sec-Purpose: prefetch"]).text == "1")
+        #expect(try await site.ask("GET", "/del?key=x", [header]).code == 403)
+        #expect(try await site.ask("GET", "/kv/x", [header]).text == "1")
+        #expect(try await site.ask("GET", "/del?key=x", ["Accept: text/html,image/avif"]).code == 200)
     }
 
     @Test(
@@ -260,7 +263,7 @@ import Testing
         let answer = try await site.ask("POST", "/set?redirect=1", body: #"{"key":"x","value":"1"}"#)
         #expect(answer.code == 307)
         #expect(answer.headers["location"] == "http://127.0.0.1:8002/set?redirect=1")
-        let dots = try await site.ask("PUT", "/kv/a/../.b//.?redirect=1&c=/..")
+        let dots = try await site.ask("GET", "/kv/a/../.b//.?redirect=1&c=/..")
         #expect(dots.headers["location"] == "http://127.0.0.1:8002/kv/a/%2E%2E/.b//%2E?redirect=1&c=/..")
         #expect(site.node.calls.isEmpty)
         #expect(try await site.ask("GET", "/kv?redirect=0").code == 200)

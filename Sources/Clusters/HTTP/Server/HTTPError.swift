@@ -45,6 +45,9 @@ package struct HTTPError: Error, Sendable {
         .badRequest,
         "the length of the body is ambiguous: send one Content-Length, or Transfer-Encoding: chunked with HTTP/1.1")
 
+    static let missingLength = HTTPError(
+        .badRequest, "the body has no length, and nothing was changed: send Content-Length, even if it is 0")
+
     static let malformedChunks = HTTPError(
         .badRequest, "malformed chunk in the body: send each size in hexadecimal digits, and end each line with CRLF")
 

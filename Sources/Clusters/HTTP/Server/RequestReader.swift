@@ -66,6 +66,7 @@ struct RequestReader {
         case .head:
             guard let (head, headersSize) = try heads.decode(&bytes, context) else { return nil }
             let length = try head.bodyLength
+            if head.hasUnsizedBody(isFollowedByBytes: bytes.readableBytes > 0) { throw .missingLength }
             place = length.map(Place.body) ?? .chunks(ChunkDecoder(limits: limits, headersSize: headersSize))
             return .head(head, length: length)
         case .body(left: 0):
@@ -104,6 +105,14 @@ extension HTTPRequestHead {
             guard length == nil, version != .http1_0, hasOneFinalChunkedCoding else { throw .ambiguousLength }
             return nil
         }
+    }
+
+    /// Whether an HTTP/1.0 client may mean a body to last until it closes the connection (RFC 1945, 7.2.2). A POST often has no
+    /// body, as for an increment.
+    fileprivate func hasUnsizedBody(isFollowedByBytes: Bool) -> Bool {
+        guard version == .http1_0, !headers.contains(name: "content-length") else { return false }
+        let showsBody = headers.contains(name: "content-type") || isFollowedByBytes && !isKeepAlive
+        return method == .PUT || method == .POST && showsBody
     }
 
     private var hasOneFinalChunkedCoding: Bool {

@@ -72,11 +72,17 @@ struct APIRequest: Sendable {
         ignored = try route.arguments.ignoredNames(in: arguments, hasKeyInPath: route.key(in: encodedPath) != nil)
     }
 
-    /// Returns whether the client wants a redirect to the leader. A value without a meaning counts as ignored.
+    /// Returns whether the client wants a redirect to the leader. A read ignores a value without a meaning.
     mutating func takeRedirect() throws(HTTPError) -> Bool {
         guard let value = try text("redirect") else { return false }
-        if !["1", "true", "0", "false"].contains(value) { ignored.append("redirect") }
-        return value == "1" || value == "true"
+        if ["1", "true"].contains(value) { return true }
+        if ["0", "false"].contains(value) { return false }
+        guard route?.changesState != true else {
+            throw HTTPError(
+                .badRequest, "'redirect' can't be \(Bytes(value.utf8).quoted), and nothing was changed: use 1 or 0")
+        }
+        ignored.append("redirect")
+        return false
     }
 
     /// The key in the path, or the argument `key`.

@@ -90,18 +90,16 @@ extension HTTPHandler {
         return .call(.write(operation), once: try idempotencyKey(request))
     }
 
-    /// Rejects a write with a condition in a header, and one that a browser sends ahead of its user.
+    /// Rejects a write with a condition in a header, and a GET that no user has asked for.
     private func requireUnconditional(_ request: APIRequest) throws {
         let conditions = ["If-Match", "If-None-Match", "If-Unmodified-Since"]
         if let condition = conditions.first(where: { request.http.header($0) != nil }) {
             throw HTTPError(
                 .badRequest, "\(condition) isn't supported, and nothing was changed: use POST /kv/{key}/cas")
         }
-        guard request.http.head.method == .GET,
-            ["Sec-Purpose", "Purpose", "X-Purpose", "X-Moz"].contains(where: { request.http.header($0) != nil })
-        else { return }
+        guard request.http.head.method == .GET, request.http.isPrefetchOrPreview else { return }
         throw HTTPError(
-            .forbidden, "a prefetch changes nothing: open the address, or use DELETE",
+            .forbidden, "a prefetch or a preview changes nothing: open the address, or use DELETE",
             headers: ["Cache-Control": "no-store"])
     }
 
@@ -130,6 +128,15 @@ extension HTTPHandler {
                 "invalid character in the Idempotency-Key: use printable ASCII without spaces")
         }
         return key
+    }
+}
+
+extension WebRequest {
+    /// True if a browser fetches the address ahead of its user or as a part of a page, or if a chat fetches a preview of it.
+    fileprivate var isPrefetchOrPreview: Bool {
+        let accepted = header("Accept")?.lowercased() ?? ""
+        return ["Sec-Purpose", "Purpose", "X-Purpose", "X-Moz", "Range"].contains { header($0) != nil }
+            || ["image/", "audio/", "video/", "text/css"].contains { accepted.hasPrefix($0) }
     }
 }
 
@@ -163,7 +170,7 @@ extension HTTPError {
             let advice =
                 isOnce
                 ? "retry with the same Idempotency-Key"
-                : "read the key before you retry, and send an Idempotency-Key next time"
+                : "a retry may count twice, so send an Idempotency-Key with such writes"
             self.init(.gatewayTimeout, "the write timed out and may still be applied: \(advice)")
         case (.error(let failure), _): self = .unavailable(failure.description)
         case (.refused(.nameUsed), _):
