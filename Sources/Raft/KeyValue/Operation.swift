@@ -10,8 +10,7 @@ package enum Operation: Hashable, Sendable {
     case increment(key: Bytes, by: Int64)
     /// Sets `key` to `new` if its value is `old`.
     case compareAndSet(key: Bytes, old: Bytes, new: Bytes)
-    /// Sets `key` to `value` if the key doesn't exist. Nodes before 0.7.0 can't apply it, so only a cluster whose nodes
-    /// all run in one process may propose it.
+    /// Sets `key` to `value` if the key doesn't exist. The HTTP API has no request for it.
     case setIfAbsent(key: Bytes, value: Bytes)
 
     package var key: Bytes {
@@ -68,7 +67,7 @@ package struct SessionCommand: Hashable, Sendable {
     /// write in the session is rejected.
     package var firstIncomplete: UInt64
     package var operation: Operation
-    /// Whether the command also marks that a second has passed. Only leaders set this. Sessions expire by these ticks,
+    /// Whether the command also marks that time has passed. Only leaders set this. Sessions expire by these ticks,
     /// so that they expire on all nodes alike (thesis §6.3).
     package var isTick = false
 

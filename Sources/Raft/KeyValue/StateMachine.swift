@@ -14,8 +14,7 @@ package struct StateMachine: Hashable, Sendable {
     /// The tick at which the present generation started.
     var generationStart: UInt64 = 0
 
-    /// The least number of ticks in a generation. A session lives at least this many seconds after its last write. That
-    /// is longer than any client of this program retries a write.
+    /// The least number of ticks in a generation. A session outlives at least this many after its last write.
     package static let generationTicksMin: UInt64 = 12
     /// The least number of sessions in a generation. Before a session expires, at least this many other sessions have a
     /// write.
@@ -31,12 +30,6 @@ package struct StateMachine: Hashable, Sendable {
 
     /// The number of stored sessions.
     package var sessionCount: Int { sessions.count + formerSessions.count }
-
-    /// Whether there is room for the session of `client`. This is always so if the session exists, or `client` is
-    /// empty.
-    package func hasRoom(forSessionOf client: String) -> Bool {
-        sessionCount < StateMachine.sessionsMax || client.isEmpty || session(of: client) != nil
-    }
 
     /// The same state without sessions, for snapshots while the rule `snapshotHoldsSessions` is off.
     package var withoutSessions: StateMachine {
@@ -74,7 +67,7 @@ package struct StateMachine: Hashable, Sendable {
         return outcome
     }
 
-    /// Counts a tick; leaders add one each second. If the present generation is long and large enough, ends it and
+    /// Counts a tick; leaders add them (``tickInterval``). If the present generation is long and large enough, ends it and
     /// drops the sessions that had no write in it. Ticks are in the log, so that all nodes drop the same sessions.
     private mutating func tick() {
         clock += 1
@@ -85,7 +78,7 @@ package struct StateMachine: Hashable, Sendable {
         generationStart = clock
     }
 
-    private func session(of client: String) -> ClientSession? { sessions[client] ?? formerSessions[client] }
+    func session(of client: String) -> ClientSession? { sessions[client] ?? formerSessions[client] }
 
     /// Whether `command` was applied before, so applying it again doesn't change the store.
     package func hasApplied(_ command: SessionCommand) -> Bool {

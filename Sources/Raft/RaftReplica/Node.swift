@@ -205,11 +205,11 @@ package struct Node: Sendable {
         }
     }
 
-    /// Whether the leader's next command must mark that a second has passed since the last mark. The first second of a
-    /// term isn't marked, so that marks are at least a second apart even when the leader changes.
+    /// Whether the leader's next command must be a tick. A term begins without one, so that ticks keep their distance even when
+    /// the leader changes.
     private mutating func isTickDue(at now: Instant) -> Bool {
         guard raft.isLeader else { return false }
-        if let lastTick, lastTick.term == raft.currentTerm, now < lastTick.at + .seconds(1) { return false }
+        if let lastTick, lastTick.term == raft.currentTerm, now < lastTick.at + machine.tickInterval { return false }
         defer { lastTick = (raft.currentTerm, now) }
         return lastTick?.term == raft.currentTerm
     }

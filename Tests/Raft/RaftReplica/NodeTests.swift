@@ -178,7 +178,7 @@ struct NodeTests {
         #expect(bench[n2].machine.store["n".bytes] == "1".bytes)
     }
 
-    @Test("leaders log ticks at least a second apart, and clients give up before their sessions expire")
+    @Test("leaders log ticks at least ten seconds apart, and clients give up before their sessions expire")
     func ticks() throws {
         var bench = NodeBench(3)
         var marks: [Instant] = []
@@ -191,11 +191,11 @@ struct NodeTests {
                 return
             }
             if try SessionCommand(decoding: bytes).isTick { marks.append(bench.now) }
-            bench.now = bench.now + .milliseconds(300)
+            bench.now = bench.now + .seconds(3)
         }
         #expect(marks.count > 4)
-        #expect(zip(marks, marks.dropFirst()).allSatisfy { $1 - $0 >= .seconds(1) })
-        #expect(Client.callTimeout < .seconds(Int64(StateMachine.generationTicksMin)))
+        #expect(zip(marks, marks.dropFirst()).allSatisfy { $1 - $0 >= .seconds(10) })
+        #expect(Client.callTimeout < StateMachine.shortestSessionLifetime)
     }
 
     @Test("without the rule of exactly-once writes, a repeated write is applied twice")
