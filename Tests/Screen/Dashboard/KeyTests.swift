@@ -157,6 +157,19 @@ struct KeyTests {
         #expect(stage.screen.contains("» number 49"))
     }
 
+    @Test("on servers, w and P always take a second press, and the first invented value does", arguments: ["=", "@"])
+    func servers(writingKey: String) {
+        var stage = Stage(3)
+        stage.emit(.began(ClusterBegan(running: (1...3).map { NodeID($0) }, settings: SettingsChanged(Settings()))))
+        for key in ["P", "w", "P", writingKey] {
+            #expect(stage.type(key) == [] && stage.screen.contains("press \(key) again"))
+            #expect(stage.screen.contains("real server") && stage.type(key).count == 1)
+        }
+        #expect(stage.type("=").count == 1 && stage.type("@").count == 1)
+        stage.emit(.node(NodeID(1), Term(1), .stopped(NodeStopped(how: .wipe))))
+        #expect(stage.type("1x") == [] && stage.screen.contains("press x again to start n1 empty"))
+    }
+
     @Test("q quits at once, unless a watched cluster would keep its faults")
     func quitsWatching() {
         var stage = Stage(3)
@@ -168,6 +181,8 @@ struct KeyTests {
         stage.emit(.node(NodeID(2), Term(1), .paused))
         #expect(stage.type("q") == [])
         #expect(stage.type("q") == [.quit])
+        stage.emit(.node(NodeID(2), Term(1), .stopped(NodeStopped(how: .wipe))))
+        #expect(stage.type("q") == [] && stage.screen.contains("raft-tui heal"))
     }
 }
 

@@ -15,7 +15,10 @@ extension Action {
     static let nodes: [Action] = digits("select", does: "Select a node.", while: { !$0.isAsking }) + faults
 
     private static let faults: [Action] = [
-        onNode("kill", key: "x", does: "Kill the node, or revive it.", hint: { $0.hintOnSecondKill }) {
+        onNode(
+            "kill", key: "x", does: "Kill the node, or revive it.", warning: { $0.warningOfEmptyStart },
+            hint: { $0.hintOnSecondKill }
+        ) {
             $0.killOrRevive
         }
         .label(.bar) { $0.isLive ? $0.killOrReviveLabel : $0.whatIfOfNode }
@@ -49,7 +52,8 @@ extension Action {
             return Button("revive", command: .nodes(.revive, down.map { .node($0.id) }), isEnabled: !down.isEmpty)
         },
         onNode(
-            "power", key: "P", needs: .powerCuts, does: "Cut the node's power. Writes that were not synced are lost."
+            "power", key: "P", needs: .powerCuts, does: "Cut the node's power. Writes that were not synced are lost.",
+            warning: { $0.warningOfPowerCut }
         ) { _ in .power },
         onNode(
             "wipe", key: "w",
@@ -136,7 +140,10 @@ extension Action {
     ]
 
     static let writes: [Action] = [
-        Action("write", keys: "=", needs: .calls, does: "Write the next value at the leader: x←1, x←2, and so on.") {
+        Action(
+            "write", keys: "=", needs: .calls, does: "Write the next value at the leader: x←1, x←2, and so on.",
+            warning: { $0.warningOfInventedValue(by: "=") }
+        ) {
             writeNext(at: $0.run.clusterState.leader?.id, in: &$0)
         }
         .giving { $0.write(at: nil) }
@@ -149,7 +156,10 @@ extension Action {
         }
         .label(.help, text: "Write the next value of x")
         .button(.browser) { Button("write \($0.nextWriteText)", isPrimary: true) },
-        Action("write-here", keys: "@", needs: .calls, does: "Write the next value at the selected node.") {
+        Action(
+            "write-here", keys: "@", needs: .calls, does: "Write the next value at the selected node.",
+            warning: { $0.warningOfInventedValue(by: "@") }
+        ) {
             writeNext(at: $0.moment.selected, in: &$0)
         }
         .giving { $0.write(at: $0.selected) }

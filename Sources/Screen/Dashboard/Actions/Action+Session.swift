@@ -60,8 +60,9 @@ extension Action {
             while: { $0.exit == .quit && !$0.isInClients },
             warning: {
                 // Nodes in separate processes keep running after this program ends.
-                guard $0.run.audit.isMidway, !$0.activity.isTrace, $0.run.present.hasFaults else { return nil }
-                return "the nodes keep their faults: press q again to quit, or undo them with raft-tui heal"
+                let hasFaults = $0.run.present.hasFaults || $0.run.present.nodes.contains { $0.isWiped }
+                guard $0.run.audit.isMidway, !$0.activity.isTrace, hasFaults else { return nil }
+                return "the faults stay: press q again to quit, or undo them with raft-tui heal"
             }
         ) { $0.effects.append(.quit) }
         .label(.barEnd, text: "quit")

@@ -85,9 +85,7 @@ extension Action {
         } else {
             model.say("paper mode is on: a cut-off leader stays leader")
         }
-        // Watched processes may be of an earlier version, which rejects the other options.
-        let changes: [OptionChange] =
-            model.run.audit.isMidway ? [.preVote(isOn), .checkQuorum(isOn)] : OptionChange.paperMode(!isOn)
+        let changes = OptionChange.paperMode(!isOn)
         if model.run.activity.isTask, !model.moment.isPast {
             return model.effects.append(.task(.move(changes.map { .option($0) })))
         }

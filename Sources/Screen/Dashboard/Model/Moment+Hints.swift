@@ -72,11 +72,6 @@ extension Moment {
         }
     }
 
-    /// The answer to the first `w`, which people press in order to write.
-    var warningOfWipe: Advice {
-        "press w again to wipe the disk of \(run.name(of: selected)); \(recipe(for: .write)) writes a value"
-    }
-
     var hintOnWipe: Advice {
         "the disk of \(run.name(of: selected)) is wiped: \(recipe(for: .undo)) undoes that, until you revive it"
     }
