@@ -5,7 +5,7 @@ import RaftEvents
 package enum Capability: Hashable, Sendable, CaseIterable {
     /// Clients can send requests.
     case calls
-    /// Clients can send `setnx`. All nodes run in this process, so none is too old to apply its entry.
+    /// Clients can send `setnx`.
     case setIfAbsent
     /// Commands can stop, pause, wipe and start nodes, start elections, and cut or disturb links.
     case faults

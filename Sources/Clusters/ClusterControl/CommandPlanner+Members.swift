@@ -47,8 +47,10 @@ extension CommandPlanner {
         }
         if nodes.contains(node) {
             guard faults[node].isAwake else {
+                let (state, remedy): (String, NodeAction) =
+                    faults[node].isDown ? ("down", .revive) : ("paused", .resume)
                 throw CommandError(
-                    "\(node) is down, so it can't receive the log", remedy: .nodes(.revive, [.node(node)]))
+                    "\(node) is \(state), so it can't receive the log", remedy: .nodes(remedy, [.node(node)]))
             }
             return []
         }

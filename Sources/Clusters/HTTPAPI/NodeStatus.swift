@@ -37,13 +37,13 @@ package struct NodeStatus: Codable, Hashable, Sendable {
     package var undo: [String]
     /// The members with which the cluster began, while they are still its members; otherwise `nil`.
     package var firstMembers: [NodeID]?
-    /// `nil` if there are none, and from nodes of 0.1.0.
+    /// `nil` if there are none.
     package var problems: [NodeProblem]?
-    /// The voters that keep up with this leader, with itself; `nil` from other nodes, and from versions before 0.3.0.
+    /// The voters that keep up with this leader, with itself; `nil` from other nodes.
     package var answeringVoters: [NodeID]?
     /// `nil` unless the disk hangs.
     package var diskHangSeconds: Int?
-    /// The members that wait to become voters; `nil` if there are none, and from versions before 0.6.0.
+    /// The members that wait to become voters; `nil` if there are none.
     package var learners: [NodeID]?
     /// The old and the new voters during joint consensus; otherwise `nil`.
     package var jointVoters: [[NodeID]]?
@@ -80,4 +80,6 @@ package struct NodeFaults: Codable, Hashable, Sendable {
     package var undo: [String]
     /// True while the node reads its disk; otherwise `nil`.
     package var starting: Bool?
+    /// Whether the disk of a stopped node is wiped; `nil` from 0.8.0, which reports a wipe as a kill.
+    package var wiped: Bool?
 }

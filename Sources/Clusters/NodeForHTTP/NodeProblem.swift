@@ -23,9 +23,15 @@ package struct NodeProblem: Codable, Hashable, Sendable {
         "type remove \(node.rawValue) and then add \(node.rawValue) in raft-tui watch"
     }
 
-    /// The advice for a node that has come back empty. Its disk may still exist, and then needs no command.
-    package static func remedyForNewDisk(otherwise remedy: String) -> String {
-        "if its volume wasn't mounted, restart it with the volume; otherwise, \(remedy)"
+    /// A voter that has come back empty. Its disk may still exist, and then needs no command.
+    package static func newDisk(of node: NodeID, otherwise remedy: String) -> NodeProblem {
+        let search = "if it lacks its volume or has the wrong --data-dir, restart it with the right one"
+        return NodeProblem(with: node, "\(node) came back empty, so it has no vote: \(search); otherwise, \(remedy)")
+    }
+
+    package static func outsider(_ node: NodeID) -> NodeProblem {
+        NodeProblem(
+            with: node, "\(node) runs, but isn't a member: type add \(node.rawValue) in raft-tui watch, or stop it")
     }
 
     package static func remedyWithoutLeader(for node: NodeID) -> String {

@@ -82,6 +82,7 @@ struct Accident {
         let disk = world.servers[index].disk
         startCluster(nodes: count)
         world.endFaults()
+        try settle()
         try stop(index, .kill)
         let stranger = world.servers[index].id
         world.stranger = stranger

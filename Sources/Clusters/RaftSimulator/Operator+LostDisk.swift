@@ -3,12 +3,6 @@ import RaftEvents
 import RaftReplica
 
 extension Operator {
-    /// Empties a node's disk at any moment, if its peers can notice that. The supervisor starts it as before.
-    mutating func emptyDiskIfKnown(of index: Int) {
-        guard isKnownToAll(index) else { return }
-        emptyDisk(of: index)
-    }
-
     /// Empties a follower's disk at the worst moment: the last write needed it for its majority. The supervisor starts it
     /// without `--replaces`. Later it meets only the nodes that lack the write, so its vote would lose that write.
     mutating func loseDisk() throws(Verdict) {
@@ -24,11 +18,7 @@ extension Operator {
         else { return }
 
         let index = world.index(of: victim)
-        if isKnownToAll(index) {
-            loseKnownDisk(of: index)
-        } else {
-            try loseUnknownDisk(of: index, ledBy: leader)
-        }
+        ignoreLoss(ofDisk: index)
         order(.stop(.power), on: index)
         confined = nil
         side.insert(victim)
@@ -38,7 +28,7 @@ extension Operator {
     }
 
     /// The operator does nothing about the loss. The node may begin to catch up, and its peers may restart.
-    private mutating func loseKnownDisk(of index: Int) {
+    private mutating func ignoreLoss(ofDisk index: Int) {
         let victim = world.servers[index].id
         confined = (victim, nil)
         emptyDisk(of: index)
@@ -51,7 +41,7 @@ extension Operator {
     /// Makes the leader the only member, and adds the others again with empty disks, but without `--replaces`. The leader
     /// is cut off while their logs have only the old entries in which they were voters.
     mutating func rejoinEmpty() throws(Verdict) {
-        guard let leader = servingLeader, world.servers.indices.allSatisfy(isKnownToAll) else { return }
+        guard let leader = servingLeader else { return }
         let others = world.servers.indices.filter { $0 != leader }
         let nodes = NodeSet(others.map { world.servers[$0].id })
         if random.chance(0.5) { salvage(leader, from: nil) } else { change(adding: [], removing: nodes, at: leader) }
@@ -77,38 +67,14 @@ extension Operator {
         }
     }
 
-    /// The operator adds `--replaces` before the node meets its peers, unless the leader has made it halt.
-    private mutating func loseUnknownDisk(of index: Int, ledBy leader: Int) throws(Verdict) {
-        let victim = world.servers[index].id
-        let term = world.servers[leader].replica.term
-        confined = (victim, nil)
-        mayHalt.insert(victim)
-        emptyDisk(of: index)
-        if random.chance(0.5) { meet(leader, in: term, index) }
-        try pass(.milliseconds(500))
-        if world.servers[index].replica.memory.standing != .halted {
-            diary.append("add --replaces to \(victim)")
-            replacements.insert(victim)
-        }
-    }
-
-    private mutating func emptyDisk(of index: Int) {
+    /// Empties a node's disk. The supervisor starts it as before.
+    mutating func emptyDisk(of index: Int) {
         diary.append("empty the disk of \(world.servers[index].id)")
         order(.stop(.wipe), on: index)
         restart(index, with: lists[index])
     }
 
-    /// Whether each other node that has a log has stored that this node has had one.
-    func isKnownToAll(_ index: Int) -> Bool {
-        let node = world.servers[index].id
-        return world.olderNodes.isEmpty
-            && world.servers.allSatisfy { server in
-                if server.id == node || server.replica.memory.node?.raft.log.last == .zero { return true }
-                return server.replica.knowsLog(of: node)
-            }
-    }
-
-    /// Connects the emptied node to the only leader that can notice the loss, until the node halts or that term ends.
+    /// Connects a confined node to the only leader that can notice the loss, until the node halts or that term ends.
     mutating func meet(_ leader: Int, in term: Term, _ index: Int) {
         let end = world.now + .seconds(1)
         confined?.peer = world.servers[leader].id

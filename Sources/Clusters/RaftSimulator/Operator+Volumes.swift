@@ -14,21 +14,17 @@ extension Operator {
     }
 
     mutating func mixUpVolumes() throws(Verdict) {
-        diary.append("upgrade all nodes")
-        world.olderNodes = []
-        mayHalt = []
         if random.chance(0.7) { replacements = [] }
         try pass(.milliseconds(500))
         for _ in 1...2 {
-            guard let leader = servingLeader, world.servers.indices.allSatisfy(isKnownToAll) else { return }
+            guard let leader = servingLeader else { return }
             let followers = world.servers.indices.filter { $0 != leader }
             let follower = followers[pick(followers.count)]
-            switch pick(9) {
+            switch pick(8) {
             case 0: try restoreBackup(of: follower, ledBy: leader)
             case 1: try swapDuringElection(of: follower)
-            case 2: try startSlowly(follower)
-            case 3: try loseLearner(among: followers, ledBy: leader)
-            case 4: try addOldDiskAgain(among: followers, ledBy: leader)
+            case 2: try loseLearner(among: followers, ledBy: leader)
+            case 3: try addOldDiskAgain(among: followers, ledBy: leader)
             default: try swapAtRandom(of: [follower, pick(lists.count)])
             }
             try checkWrongDisks()
@@ -133,22 +129,6 @@ extension Operator {
         for stopped in [leader, other] { restart(stopped, with: lists[stopped]) }
     }
 
-    /// Starts all nodes together, and most of them without their volumes. One survivor has a large disk to read.
-    private mutating func startSlowly(_ survivor: Int) throws(Verdict) {
-        diary.append("start all nodes, \(world.servers[survivor].id) slowly and the others with empty disks")
-        let clusterID = world.servers[survivor].replica.clusterID
-        for index in world.servers.indices where index != survivor { unmount(index) }
-        for index in world.servers.indices { prepareRestart(index, with: lists[index]) }
-        let time = random.interval(in: .seconds(1) ... .seconds(4))
-        world.servers[survivor].extraOpeningTime = time
-        for index in world.servers.indices { world.carryOut(.start, on: index) }
-        world.servers[survivor].extraOpeningTime = .zero
-        try pass(time + .seconds(1))
-        guard world.servers.allSatisfy({ [0, clusterID.number].contains($0.replica.clusterID.number) }) else {
-            throw failure("empty nodes have founded a cluster while a survivor read its disk")
-        }
-    }
-
     /// Adds a node to three voters, of which one is down and one is slow. The node dies before the slow one has answered.
     private mutating func loseLearner(among followers: [Int], ledBy leader: Int) throws(Verdict) {
         let learner = followers[0]
@@ -183,7 +163,7 @@ extension Operator {
         connect()
     }
 
-    private mutating func removeAndAdd(_ index: Int) throws(Verdict) {
+    mutating func removeAndAdd(_ index: Int) throws(Verdict) {
         let node: NodeSet = [world.servers[index].id]
         for isAdded in [false, true] {
             guard let leader = servingLeader else { return }

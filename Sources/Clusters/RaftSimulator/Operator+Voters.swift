@@ -42,6 +42,8 @@ extension Operator {
         if world.servers[leader].replica.answeringVoters(at: world.time(on: leader))?.contains(node) == true {
             throw failure("the leader takes the halted \(node) for a working voter")
         }
+        restart(index, with: lists[index])
+        if world.servers[index].replica.memory.standing != .halted { throw failure("\(node) has forgotten its halt") }
     }
 
     /// Checks that a node whose own log names another of its disks starts no election, even after it has forgotten its
@@ -95,7 +97,7 @@ extension Operator {
         guard let members = latestMembers else { return [] }
         return members.members.filter { member in
             let raft = world.servers[world.index(of: member.id)].replica.memory.node?.raft
-            // An empty node has the first incarnation until it hears of its old log.
+            // An empty node has the first incarnation until it hears from a leader.
             let isRight = raft?.incarnation == member.incarnation && raft?.log.last != .zero
             return members.electorate.contains(member.id) && !isRight
         }

@@ -5,12 +5,12 @@ import RaftEvents
 import RaftReplica
 import RaftStorage
 
-/// An operator of five standalone nodes who makes ordinary mistakes, and then follows the program's advice. With the
-/// cluster that results, the operator mixes up volumes (``mixUpVolumes()``).
+/// An operator of standalone nodes who makes ordinary mistakes, and then follows the program's advice. With the cluster that
+/// results, the operator mixes up volumes (``mixUpVolumes()``). ``startCarelessly()`` has the mistakes with a new cluster.
 ///
 /// The nodes may form several clusters. Those with one cluster ID accept each other's messages, so they must commit the
-/// same entries. A supervisor restarts nodes at any moment. The operator avoids what the manual lists as undetectable:
-/// an emptied node meets no voter that has never known it, and a backup is salvaged.
+/// same entries. A supervisor restarts nodes at any moment. The operator avoids what the manual lists as undetectable,
+/// so a backup is salvaged.
 struct Operator {
     var world: World
     var random: Generator
@@ -19,7 +19,7 @@ struct Operator {
     /// The nodes that have `--replaces` on their command lines.
     var replacements = NodeSet()
     private var lastIncarnation = Incarnation.first
-    /// The nodes whose disks were emptied before all their peers knew them.
+    /// The nodes that run on an outdated copy of their disks.
     var mayHalt = NodeSet()
     /// A node that can reach at most one peer.
     var confined: (node: NodeID, peer: NodeID?)?
@@ -29,36 +29,37 @@ struct Operator {
     /// The intact disks that aren't mounted.
     var shelf: [Volume] = []
     /// The committed entries of each cluster ID.
-    private var histories: [UInt64: [LogIndex: Entry]] = [:]
+    private(set) var histories: [UInt64: [LogIndex: Entry]] = [:]
     /// The operator's actions in words.
     var diary: [String] = []
 
     typealias Verdict = SimulationRun.Verdict
 
-    private static let all = NodeSet((1...5).map { NodeID($0) })
+    let all: NodeSet
     private static let actionCount = 14
 
-    init(after previous: World) {
+    init(of count: Int, after previous: World) {
+        all = Configuration(count: count).voters
         random = Generator(seed: previous.seed, stream: 10)
         var profile = FaultProfile(bootstrapping: random.next())
         profile.faults = [:]
         profile.settings.options.noop = true
         world = World(
-            seed: random.next(), nodes: Operator.all.count, profile: profile, sabotage: previous.sabotage,
+            seed: random.next(), nodes: count, profile: profile, sabotage: previous.sabotage,
             isControlled: true, after: previous)
         world.isAudited = false
-        lists = Operator.all.map { _ in Operator.all }
-        if random.chance(0.3) { world.olderNodes = someNodes() }
+        lists = Array(repeating: all, count: count)
     }
 
+    /// Makes all kinds of mistakes with five nodes.
     mutating func run() -> SimulationRun.Verdict {
         do throws(Verdict) {
             // A first attempt with fewer nodes, of which some may never start.
             let count = [1, 3, 3, 5][pick(4)]
-            for index in 0...pick(count) { restart(index, with: NodeSet(Operator.all.prefix(count))) }
+            for index in 0...pick(count) { restart(index, with: NodeSet(all.prefix(count))) }
             try pass()
             backUp(0)
-            for index in world.servers.indices { restart(index, with: Operator.all) }
+            for index in world.servers.indices { restart(index, with: all) }
             for _ in 0..<Operator.actionCount {
                 try pass()
                 try act(on: pick(lists.count))
@@ -77,7 +78,7 @@ struct Operator {
     private mutating func act(on index: Int) throws(Verdict) {
         switch pick(16) {
         case 0: restart(index, with: someNodes().with(world.servers[index].id))
-        case 1: restart(index, with: Operator.all)
+        case 1: restart(index, with: all)
         case 2: try replaceDisk(of: index)
         case 3: backUp(index)
         case 4: salvage(index, from: nil)
@@ -89,7 +90,7 @@ struct Operator {
             for leader in leaders { change(adding: adds ? nodes : [], removing: adds ? [] : nodes, at: leader) }
         case 8, 9: try loseDisk()
         case 10: try rejoinEmpty()
-        case 11: emptyDiskIfKnown(of: index)
+        case 11: emptyDisk(of: index)
         default:
             side = side.isEmpty ? NodeSet((leaders.prefix(1) + [index]).map { world.servers[$0].id }) : []
             diary.append(side.isEmpty ? "heal" : "cut off \(side)")
@@ -99,7 +100,7 @@ struct Operator {
 
     mutating func pick(_ count: Int) -> Int { Int(random.below(UInt64(count))) }
 
-    private mutating func someNodes() -> NodeSet { NodeSet(Operator.all.filter { _ in random.chance(0.5) }) }
+    mutating func someNodes() -> NodeSet { NodeSet(all.filter { _ in random.chance(0.5) }) }
 
     // MARK: - The remedy
 
@@ -107,7 +108,7 @@ struct Operator {
     private mutating func followAdvice() throws(Verdict) {
         side = []
         diary.append("heal")
-        for index in world.servers.indices { restart(index, with: Operator.all) }
+        for index in world.servers.indices { restart(index, with: all) }
         for _ in 0..<30 {
             try pass(.seconds(2))
             for _ in 0..<10 where servingLeader == nil { try pass(.seconds(1)) }
@@ -144,7 +145,7 @@ struct Operator {
             diary.append("set the cluster up again")
             replacements = []
             for index in world.servers.indices { order(.stop(.wipe), on: index) }
-            for index in world.servers.indices { restart(index, with: Operator.all) }
+            for index in world.servers.indices { restart(index, with: all) }
             return
         }
         salvage(survivor, from: nil)
@@ -183,7 +184,6 @@ struct Operator {
         identity.configuration = Configuration(list.map { Configuration.Member(id: $0) })
         lastIncarnation = lastIncarnation.next
         identity.incarnation = replacements.contains(identity.node) ? lastIncarnation : .first
-        identity.isReplacement = replacements.contains(identity.node) && !world.sabotage.contains(.ignoredReplaces)
         world.servers[index].replica.begin(anew: identity)
         world.servers[index].replica.spareIncarnation = lastIncarnation
         if list != lists[index] { diary.append("start \(identity.node) as one of \(list)") }
@@ -193,8 +193,8 @@ struct Operator {
 
     /// Cuts the links of the partition, and those between nodes that don't list each other.
     mutating func connect() {
-        for (from, own) in zip(Operator.all, lists) {
-            for (to, other) in zip(Operator.all, lists) where to != from {
+        for (from, own) in zip(all, lists) {
+            for (to, other) in zip(all, lists) where to != from {
                 let isConfined =
                     from == confined?.node && to != confined?.peer || to == confined?.node && from != confined?.peer
                 world.cuts[ClusterState.LinkID(from: from, to: to)] =
@@ -214,10 +214,9 @@ struct Operator {
     /// Follows ``Violation/diskAdvice``.
     private mutating func replaceDisk(of index: Int) throws(Verdict) {
         diary.append("replace the disk of \(world.servers[index].id)")
-        replacements.insert(world.servers[index].id)
-        try supervise(index, chance: 0.3)
+        // The manual of 0.8.0 asks for this option.
+        if random.chance(0.3) { replacements.insert(world.servers[index].id) }
         order(.stop(.wipe), on: index)
-        mayHalt.remove(world.servers[index].id)
         try supervise(index, chance: 0.3)
         restart(index, with: lists[index])
     }

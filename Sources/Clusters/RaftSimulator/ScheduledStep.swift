@@ -8,7 +8,7 @@ enum ScheduledStep: Sendable {
     /// A message arrives.
     case delivery(Message, number: UInt64)
     /// A removal notice arrives.
-    case notice(RemovalNotice, server: Int)
+    case notice(PeerNotice, server: Int)
     /// A node has read the messages that arrived together.
     case read(server: Int, run: UInt64)
     /// A node's deadline may have passed.

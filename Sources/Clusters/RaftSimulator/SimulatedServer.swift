@@ -13,8 +13,6 @@ struct SimulatedServer: Sendable {
     var clock = ServerClock()
     /// The additional time that each sync, each written snapshot and each snapshot task takes.
     var extraSyncTime = Interval.zero
-    /// The additional time that reading the disk takes at a start.
-    var extraOpeningTime = Interval.zero
     /// Whether the disk failed, so data that was not synced may be lost when the node stops.
     var hasFailed = false
     /// The disk that was wiped last. `undo` can restore it.

@@ -109,7 +109,10 @@ package struct SimulationRun: Sendable {
         defer { world = accident.world }
         let verdict = accident.run()
         guard verdict == .passed else { return verdict }
-        var careless = Operator(after: accident.world)
+        var beginner = Operator(of: accident.world.firstCount < 5 ? 3 : 5, after: accident.world)
+        let start = beginner.startCarelessly()
+        guard start == .passed else { return start }
+        var careless = Operator(of: 5, after: accident.world)
         return careless.run()
     }
 

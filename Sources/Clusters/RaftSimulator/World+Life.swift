@@ -24,8 +24,7 @@ extension World {
 
     mutating func scheduleEnd(of diskOperation: Replica.DiskOperation, on index: Int) {
         disksInHand += 1
-        let extra = if case .open = diskOperation { servers[index].extraOpeningTime } else { Interval.zero }
-        schedule(.handled(server: index, diskOperation), after: fileRandom.interval(in: profile.sync) + extra)
+        schedule(.handled(server: index, diskOperation), after: fileRandom.interval(in: profile.sync))
     }
 
     /// Notifies a node that its disk is open or closed.
@@ -53,8 +52,12 @@ extension World {
         servers[index].disk.condition = .ok
         var machine = StateMachine()
         let format: SegmentFormat = sabotage.contains(.unmarkedSectors) ? .plain : .marked
-        let (found, log, recovered) = try identity.open(
+        var (found, log, recovered) = try identity.open(
             servers[index].disk, segmentBytesMax: profile.segmentBytes, format: format, loading: &machine)
+        if let mark = stolenMark, recovered.hasNoEntries, !recovered.clusterID.isBound {
+            recovered.clusterID = mark
+            try log.append([], clusterID: mark)
+        }
         servers[index].files = .init(log: log)
         setDiskCondition(of: index)
         handle(.opened(OpenedDisk(identity: found, recovered: recovered, machine: machine), port: nil), on: index)

@@ -1,4 +1,5 @@
 import RaftCore
+import RaftEvents
 import RaftReplica
 
 // Deliberate defects. Most of them undo one of the nodes' safeguards from outside, by changing a write or a message.
@@ -10,7 +11,7 @@ extension World {
         case lyingSync = "lying-sync"
         /// Votes are never written.
         case forgottenVote = "forgotten-vote"
-        /// Leaders draw no cluster ID.
+        /// Nodes don't compare their cluster IDs.
         case noClusterID = "no-founding"
         /// Logs are written in the format that can have sectors of zeros.
         case unmarkedSectors = "unmarked-sectors"
@@ -18,22 +19,14 @@ extension World {
         case restoredCopy = "restored-copy"
         /// Removal notices are lost.
         case lostNotices = "lost-notices"
-        /// Nodes neither state nor check their first members.
-        case noFirstMembers = "no-first-members"
         /// The salvage of a cluster's only member changes nothing.
         case keptClusterID = "kept-founding"
-        /// `--replaces` has no effect on a disk from which the node has started before.
-        case ignoredReplaces = "ignored-replaces"
         /// A node doesn't store that it has lost its disk.
         case forgottenHalt = "forgotten-halt"
-        /// An empty node doesn't check whether it has had a log.
-        case unnoticedEmptyDisk = "unnoticed-empty-disk"
-        /// An empty node checks whether it has had a log only before it votes.
-        case onlyVotesGuarded = "only-votes-guarded"
-        /// A node doesn't store which nodes have had a log.
-        case forgottenLogs = "forgotten-logs"
-        /// The log of a node that was removed, or left behind by a salvage, is forgotten.
-        case forgottenFormerVoters = "forgotten-former-voters"
+        /// Empty nodes found a cluster without the first members that don't answer.
+        case unawaitedFounders = "unawaited-founders"
+        /// An empty disk counts as a first member's, although it has no mark.
+        case countedEmptyDisk = "counted-empty-disk"
         /// A leader ignores a follower's disk once a later one has answered.
         case ignoredOldDisk = "ignored-old-disk"
         /// A leader holds the acknowledgements of a follower's latest disk against any of its disks.
@@ -44,8 +37,6 @@ extension World {
         case unaddressedEntries = "unaddressed-entries"
         /// A vote doesn't name the disk that has asked for it.
         case unaddressedVotes = "unaddressed-votes"
-        /// A node is silent while it reads its disk.
-        case silentStart = "silent-start"
         /// A leader promotes learners without checking that the new voters work.
         case unprobedVoters = "unprobed-voters"
     }
@@ -75,19 +66,29 @@ extension World {
 
     /// Changes a message as it arrives. Returns false if its receiver ignores it.
     func sabotageArrival(of message: inout Message) -> Bool {
-        if let stamp = message.knownLogs, !passes(stamp, of: message) { message.knownLogs = nil }
+        let own = servers[index(of: message.to)].replica.clusterID
+        if sabotage.contains(.noClusterID), own.isBound { message.clusterID = own }
         guard sabotage.contains(.ignoredOldDisk), let known = progress(of: message.from, at: message.to) else {
             return true
         }
         return message.incarnation >= known.incarnation
     }
 
-    /// Whether the receiver of `message` gets to see its stamp.
-    private func passes(_ stamp: KnownLogs.Stamp, of message: Message) -> Bool {
-        guard servers[index(of: message.to)].replica.memory.node?.raft.log.last == .zero else { return true }
-        if sabotage.contains(.forgottenFormerVoters) { return stamp.voters.contains(message.to) }
-        if case .voteRequest = message.body { return !sabotage.contains(.unnoticedEmptyDisk) }
-        return sabotage.isDisjoint(with: [.unnoticedEmptyDisk, .onlyVotesGuarded])
+    /// Returns false if a notice is lost. A roll call may be answered in the name of an absent peer.
+    mutating func passesSabotage(_ notice: PeerNotice, to peer: NodeID) -> Bool {
+        guard case .rollCall(let call) = notice else { return !sabotage.contains(.lostNotices) }
+        let isAbsent =
+            !servers[index(of: peer)].replica.isRunning || cuts[ClusterState.LinkID(from: call.from, to: peer)]
+        guard sabotage.contains(.unawaitedFounders), isAbsent, case .unused(let own) = call.disk else { return true }
+        let consent = RollCall.Pledge(ticket: 0, proposal: own.proposal, mark: own.mark)
+        let answer = RollCall(from: peer, firstMembers: call.firstMembers, disk: .unused(consent))
+        schedule(.notice(.rollCall(answer), server: index(of: call.from)), after: .zero)
+        return false
+    }
+
+    /// The mark that an empty disk gets without a founding; `nil` if it gets none.
+    var stolenMark: ClusterID? {
+        sabotage.contains(.countedEmptyDisk) ? servers.map { $0.replica.clusterID }.first { $0.isBound } : nil
     }
 
     private func progress(of peer: NodeID, at leader: NodeID) -> Progress? {

@@ -31,16 +31,14 @@ package struct World: Sendable {
     package internal(set) var steps = 0
 
     var servers: [SimulatedServer]
-    /// Whether the nodes draw cluster IDs, as standalone nodes do.
-    private let drawsClusterIDs: Bool
+    /// Whether each node behaves as in a process of its own.
+    private let isStandalone: Bool
     /// False while the nodes may form several clusters, which the audit would take for one.
     var isAudited = true
     /// False if the reader of the events audits them.
     var auditsItself = true
     /// A node with the disk of another cluster. Its events are not part of this cluster's history.
     var stranger: NodeID?
-    /// The nodes that neither send nor receive ``KnownLogs`` and addressees, like those before 0.6.0.
-    var olderNodes = NodeSet()
     /// The probability that a message arrives again, so late that its sender or its receiver may have another disk.
     var stragglers = 0.0
     static let stragglerDelays = Interval.zero...Interval.seconds(1)
@@ -94,7 +92,7 @@ package struct World: Sendable {
         seed: UInt64, nodes: Int, profile: FaultProfile, sabotage: Set<Sabotage> = [], keepsEvents: Bool = false,
         isControlled: Bool = false, after previous: World? = nil
     ) {
-        drawsClusterIDs = previous != nil && !sabotage.contains(.noClusterID)
+        isStandalone = previous != nil
         if let previous {
             now = previous.now
             steps = previous.steps
@@ -136,9 +134,8 @@ package struct World: Sendable {
     func replica(_ identity: Identity) -> Replica {
         var replica = Replica(identity: identity, settings: settings, seed: seed)
         replica.appliesLater = profile.appliesLater
-        replica.drawsClusterID = drawsClusterIDs
-        replica.checksFirstMembers = drawsClusterIDs && !sabotage.contains(.noFirstMembers)
-        replica.probesNewVoters = replica.checksFirstMembers && !sabotage.contains(.unprobedVoters)
+        replica.isStandalone = isStandalone
+        replica.probesNewVoters = isStandalone && !sabotage.contains(.unprobedVoters)
         return replica
     }
 
@@ -324,36 +321,29 @@ package struct World: Sendable {
         }
     }
 
-    /// Sends a notice. This draws no random number, so that known seeds stay the same.
-    mutating func send(_ notice: RemovalNotice, from: NodeID, to: NodeID) {
-        guard !cuts[ClusterState.LinkID(from: from, to: to)], !sabotage.contains(.lostNotices) else { return }
-        schedule(.notice(notice, server: index(of: to)), after: profile.latency.upperBound)
+    /// Sends a notice. Notices keep their order, except for stragglers.
+    mutating func send(_ notice: PeerNotice, from: NodeID, to: NodeID) {
+        guard sabotage.isEmpty || passesSabotage(notice, to: to), !cuts[ClusterState.LinkID(from: from, to: to)] else {
+            return
+        }
+        let arrival = ScheduledStep.notice(notice, server: index(of: to))
+        schedule(arrival, after: profile.latency.upperBound)
+        if stragglers > 0, random.chance(stragglers) {
+            schedule(arrival, after: random.interval(in: World.stragglerDelays))
+        }
     }
 
     private mutating func deliver(_ message: Message, number: UInt64) {
         let index = index(of: message.to)
         if cuts[ClusterState.LinkID(from: message.from, to: message.to)] { return emitLost(number, message, .cut) }
-        guard servers[index].replica.isRunning else {
-            if isHeardReading(index) { handle(.peerIsReading(message.to), on: self.index(of: message.from)) }
-            return emitLost(number, message, .unreachable)
-        }
+        guard servers[index].replica.isRunning else { return emitLost(number, message, .unreachable) }
         var message = message
-        if olderNodes.contains(message.from) || olderNodes.contains(message.to) {
-            message.knownLogs = nil
-            message.addressee = .unknown
-        }
         if !sabotage.isEmpty, !sabotageArrival(of: &message) { return emitLost(number, message, .chance) }
         step(.message(message, number: number), on: index)
         guard profile.reading > .zero else { return endTurn(of: index) }
         guard !servers[index].isReading else { return }
         servers[index].isReading = true
         schedule(.read(server: index, run: servers[index].replica.runCount), after: profile.reading)
-    }
-
-    /// Whether a standalone node that doesn't run yet turns its callers away, because it reads a used disk.
-    private func isHeardReading(_ index: Int) -> Bool {
-        guard drawsClusterIDs, !sabotage.contains(.silentStart) else { return false }
-        return servers[index].replica.isReadingDisk && Identity.exists(on: servers[index].disk)
     }
 
     /// Ends a node's turn after it has read all messages that arrived together.
@@ -374,7 +364,6 @@ package struct World: Sendable {
             let writes = writes.map(sabotaged)
             if var identity, var disk = servers[index].files?.log.disk {
                 if sabotage.contains(.forgottenHalt) { identity.loss = nil }
-                if sabotage.contains(.forgottenLogs) { identity.knownLogs = KnownLogs() }
                 try identity.write(to: &disk)
                 servers[index].files?.log.disk = disk
             }

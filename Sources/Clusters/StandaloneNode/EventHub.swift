@@ -86,9 +86,8 @@ extension Event {
         case .lost(let lost): lost.from == node
         case .link(let link): link.from == node
         case .printed(let printed): printed.node == nil || printed.node == node
-        // Viewers of version 2b6967e don't know this event.
-        case .attempted: false
-        case .began, .clock, .stepped, .settings, .load, .called, .returned, .foreignWrite, .command, .violation,
+        case .began, .clock, .stepped, .settings, .load, .called, .attempted, .returned, .foreignWrite, .command,
+            .violation,
             .dropped:
             true
         }

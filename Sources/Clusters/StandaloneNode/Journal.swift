@@ -72,7 +72,7 @@ package final class Journal: Sendable {
     package func log(_ report: ServerReport) {
         switch report {
         case .ordered(let line): log("fault injected over HTTP", ["command": "\(line)"])
-        case .started(let started, let isVoter):
+        case .started(let started):
             let entries = started.log.reduce(0) { $0 + $1.count }
             var metadata = ["entries": "\(entries)"]
             if let port = started.port { metadata["port"] = "\(port)" }
@@ -81,12 +81,6 @@ package final class Journal: Sendable {
             if hasPeers, started.members?.members.map(\.id) == [id] {
                 warn("only member of its cluster, although --peers names others: run raft-tui status for what to do")
             }
-            if !isVoter { log("not a voter: run `add` for this node; to replace a member, `remove` it first") }
-        case .lostLog(let witnesses):
-            let remedy = NodeProblem.remedyForNewDisk(otherwise: NodeProblem.remedyWithoutLeader(for: id))
-            warn(
-                "no vote, because the node came back empty after it had a log",
-                ["according_to": "\(witnesses)", "remedy": remedy])
         // Not logged, because a node without a leader asks for pre-votes again and again.
         case .state(let new) where new.role == .precandidate: break
         case .state(let new):

@@ -119,12 +119,18 @@ final class NodeCommands: Sendable {
     private func orders(for command: Command) throws(CommandError) -> [Order] {
         try planner.withLock { planner throws(CommandError) in
             var next = planner
-            let orders = try next.plan(command, given: ClusterState()).orders
+            var orders = try next.plan(command, given: ClusterState()).orders
+            // The planner also remembers the far ends of links, which are not this node's to repair.
+            while command == .undo, !orders.contains(where: isOwn) {
+                orders = try next.plan(command, given: ClusterState()).orders
+            }
             try check(orders)
             planner = next
             return orders
         }
     }
+
+    private func isOwn(_ order: Order) -> Bool { if case .node(id, _) = order { true } else { false } }
 
     private func check(_ orders: [Order]) throws(CommandError) {
         var strangers: [NodeID] = []

@@ -12,43 +12,27 @@ import RealNode
 
 extension NodeHost {
     var problems: [NodeProblem] {
-        guard replica.checksFirstMembers, let raft = replica.memory.node?.raft else { return [] }
-        let objection = raft.leader == nil && raft.isVoter ? replica.memory.bootstrap?.objection : nil
+        guard replica.isStandalone, let raft = replica.memory.node?.raft else { return [] }
         // A follower hears only from its leader, so its knowledge of the others may be old.
         let isInformed = raft.leader == nil || raft.leader == id
         let strangers = replica.exclusion == nil && isInformed ? replica.memory.strangers : NodeSet()
         let connections = (endpoint?.problems ?? [:]).sorted { $0.key < $1.key }
         let disk = replica.diskHang(at: clock.now) == nil ? [] : [NodeProblem.hangingDisk(of: id)]
-        return disk + voteProblems(raft) + (objection.map { [problem(with: $0.peer, $0.objection)] } ?? [])
-            + strangers.map {
-                let text =
-                    "\($0) has the disk of another cluster, and \(Exclusion.lastCopy). If the keys aren't needed, "
-                return NodeProblem(with: $0, text + Violation.diskAdvice, isExpectedWhileDown: true)
-            }
+        return disk + voteProblems(raft)
+            + strangers.map { problem(withStranger: $0, raft) }
             + connections.filter {
-                raft.commitIndex == .zero || $0.value.isRejection || raft.configuration.contains($0.key)
+                raft.log.last == .zero || $0.value.isRejection || raft.configuration.contains($0.key)
             }.map(problem) + memberProblems(raft) + changeProblems(raft)
     }
 
-    private func problem(with peer: NodeID, _ objection: Bootstrap.Objection) -> NodeProblem {
-        let reason =
-            switch objection {
-            case .hasCluster:
-                "\(peer) has one: to join it, restart \(id) with --replaces, and type add \(id.rawValue) in raft-tui watch"
-            case .proposes(let members):
-                "\(peer) has the first members \(members): start all nodes with the same members, and move away the directory of \(peer) if it still differs"
-            case .isReading where endpoint?.problems[peer] == .readingDisk:
-                "\(peer) is still reading its disk, which may belong to one: wait until \(peer) has started"
-            case .isReading:
-                "the disk of \(peer) may belong to one: start \(peer), or restart \(id) if that disk is gone for good"
-            case .rejectsNode where endpoint?.problems[peer] == .unlisted:
-                "\(peer) runs without it: \(listingAdvice(for: peer))"
-            case .rejectsNode where endpoint?.problems[peer]?.isRejection == true:
-                "\(peer) rejects it and may have one: raft-tui status names the reason"
-            case .rejectsNode:
-                "\(peer) has rejected it and may have one: start \(peer), or restart \(id) if \(peer) is gone for good"
-            }
-        return NodeProblem(with: peer, "\(id) founds no cluster, because \(reason)")
+    private func problem(withStranger peer: NodeID, _ raft: Raft) -> NodeProblem {
+        guard raft.log.last != .zero else {
+            let cause = "\(id) has an empty disk from another founding than that of \(peer)"
+            return NodeProblem(
+                with: id, "\(cause): check its --data-dir and its volume, or else \(Violation.diskAdvice)")
+        }
+        let text = "\(peer) has the disk of another cluster, and \(Exclusion.lastCopy). If the keys aren't needed, "
+        return NodeProblem(with: peer, text + Violation.diskAdvice, isExpectedWhileDown: true)
     }
 
     private func problem(with peer: NodeID, _ problem: ConnectionProblem) -> NodeProblem {
@@ -58,10 +42,10 @@ extension NodeHost {
             case .unreachable(let reason):
                 "\(id) can't reach \(place) (\(reason)): if \(peer) runs, compare its --raft with --peers, and check the firewall"
             case .unanswered:
-                "\(place) closes connections without an answer: upgrade it if its version is older, or correct --peers"
+                "\(place) closes connections without an answer: correct --peers"
             case .http:
                 "\(place) answers in HTTP: in the --peers of \(id), use the --raft address of \(peer), not its --http address"
-            case .readingDisk: "\(peer) is still reading its disk: wait until it has started"
+            case .outdated: Endpoint.refusal(ofOutdated: peer)
             case .unlisted: "\(peer) rejects \(id): \(listingAdvice(for: peer))"
             case .otherSecret:
                 "\(min(id, peer)) and \(max(id, peer)) have different secrets"
@@ -70,7 +54,7 @@ extension NodeHost {
                         : ": copy one --secret-file to all nodes")
             case .rejected(let reason): "\(place) rejects \(id): \(reason)"
             }
-        let isAbsent = if case .unreachable = problem { true } else { problem == .readingDisk }
+        let isAbsent = if case .unreachable = problem { true } else { false }
         return NodeProblem(with: peer, text, isExpectedWhileDown: isAbsent)
     }
 
@@ -78,24 +62,8 @@ extension NodeHost {
     /// cluster must also add the node.
     private func listingAdvice(for peer: NodeID) -> String {
         let restart = "restart \(peer) with \(NodeSet(addresses.keys).with(id).without(peer)) in --peers"
-        guard replica.memory.bootstrap != nil else { return restart }
+        guard replica.isBlank else { return "if \(id) was removed, stop it; otherwise, \(restart)" }
         return restart + ", and then type add \(id.rawValue) in raft-tui watch unless \(id) is a member"
-    }
-
-    private func voteProblems(_ raft: Raft) -> [NodeProblem] {
-        guard replica.memory.standing == .nonVoter else { return [] }
-        // While the node catches up, the members in its own log may be outdated.
-        let isConfirmed = !replica.witnessesOfLoss.isEmpty || replica.isStoreRecovered
-        let isListed = raft.log.last == .zero || raft.configuration.voters.contains(id)
-        guard isListed, isConfirmed || raft.isVoter else { return [] }
-        let remedy = raft.leader == nil ? NodeProblem.remedyWithoutLeader(for: id) : NodeProblem.remedy(for: id)
-        if let counted = replica.otherCountedDisk, counted > raft.incarnation {
-            let cause = "\(id) runs on an old disk, which has no vote since it was replaced"
-            return [NodeProblem(with: id, "\(cause): restart it on the disk that replaced it, or else, \(remedy)")]
-        }
-        let cause = replica.identity.isReplacement ? "has" : "came back empty, so it has"
-        let advice = NodeProblem.remedyForNewDisk(otherwise: remedy)
-        return [NodeProblem(with: id, "\(id) \(cause) a new disk and no vote: \(advice)")]
     }
 
     /// Reports a change of members that this leader can't complete yet.
@@ -113,11 +81,11 @@ extension NodeHost {
     private func memberProblems(_ raft: Raft) -> [NodeProblem] {
         guard raft.commitIndex > .zero, replica.exclusion == nil else { return [] }
         let (members, peers) = (NodeSet(raft.configuration.members.map(\.id)), NodeSet(addresses.keys))
-        let outsiders = raft.role.name == .leader ? peers.subtracting(members) : NodeSet()
+        // An address alone is harmless, as before a node is added, and after it was removed and stopped.
+        let running = endpoint?.connectedPeers ?? NodeSet()
+        let outsiders = raft.role.name == .leader ? running.subtracting(members) : NodeSet()
         return outsiders.map {
-            NodeProblem(
-                with: $0,
-                "\($0) is in --peers, but isn't a member: type add \($0.rawValue) in raft-tui watch, or leave it out")
+            NodeProblem.outsider($0)
         }
             + members.subtracting(peers).without(id).map {
                 NodeProblem(

@@ -43,8 +43,7 @@ package struct ServedHost: ServedNode {
             for call in calls {
                 clients.value.request(call.request, once: call.key) { [completion = call.completion] result in
                     switch result {
-                    case .notLeader, .error:
-                        host.execute { completion($0.replica.isRunning ? result : .error(.down($0.id))) }
+                    case .notLeader, .error: host.execute { completion($0.withCause(result)) }
                     default: completion(result)
                     }
                 }
@@ -100,6 +99,13 @@ extension ServedCall {
 }
 
 extension NodeHost {
+    /// Returns the result of a failed call, with its cause if the node knows that.
+    fileprivate func withCause(_ result: ClientResult) -> ClientResult {
+        guard replica.isRunning else { return .error(.down(id)) }
+        guard case .notLeader = result, let cause = problems.first else { return result }
+        return .error(.other("\(id) reaches no leader, and nothing was changed; \(cause.text)"))
+    }
+
     /// The node's status; `nil` while it is down.
     var servedStatus: ServedStatus? {
         guard let node = replica.memory.node, let state = replica.state else { return nil }
@@ -108,7 +114,7 @@ extension NodeHost {
             term: replica.term, state: state, leaderAddress: address, isVoter: replica.memory.standing == .voter,
             clusterID: replica.clusterID, counters: counters)
         status.problems = problems
-        if replica.memory.bootstrap == nil { status.firstMembers = replica.knownFirstMembers }
+        if replica.memory.founding == nil { status.firstMembers = replica.knownFirstMembers }
         status.answeringVoters = answeringVoters?.sorted()
         status.diskHangSeconds = replica.diskHang(at: clock.now).map { Int($0.nanoseconds / 1_000_000_000) }
         return status

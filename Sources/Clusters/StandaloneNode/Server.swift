@@ -27,8 +27,7 @@ package final class Server: Sendable {
         package var cluster = Server.defaultCluster
         /// The secret that both ends of a connection must know; `nil` if connections need no proof.
         package var secret: Secret?
-        /// Whether the node replaces one whose disk is lost. The votes and entries on that disk are lost, too, so that
-        /// the node has no vote until it is removed from the cluster and added again (thesis §4.1).
+        /// Whether the node is meant for a cluster that exists, so that its empty disk helps to found none.
         package var isReplacement = false
         /// Whether safety rules can be switched off while the node runs. Acknowledged writes can be lost then.
         package var isBreakable = false
@@ -102,8 +101,7 @@ package final class Server: Sendable {
             host.observe(false)
             host.addresses = peers
             host.change { replica in
-                replica.drawsClusterID = true
-                replica.checksFirstMembers = true
+                replica.isStandalone = true
                 replica.probesNewVoters = true
                 replica.spareIncarnation = .fromClock
             }
@@ -200,12 +198,10 @@ extension Server.Options {
     /// The identity of the node's disk. The initial members are the nodes that each node was started with.
     fileprivate var identity: Identity {
         let members = ([id] + peers.keys).sorted().map { Configuration.Member(id: $0) }
-        var identity = Identity(
+        return Identity(
             cluster: Server.number(ofCluster: cluster), node: id,
             incarnation: isReplacement ? .fromClock : .first,
             configuration: Configuration(members))
-        identity.isReplacement = isReplacement
-        return identity
     }
 }
 

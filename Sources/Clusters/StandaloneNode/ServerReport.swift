@@ -8,10 +8,7 @@ import RealNode
 
 /// Lifecycle events of a standalone node.
 package enum ServerReport: Sendable {
-    /// The node has started. `isVoter` is whether its vote counts.
-    case started(NodeStarted, isVoter: Bool)
-    /// The node has learned from these peers that it was a voter with a log before its disk was emptied, and has given up its vote.
-    case lostLog(witnesses: NodeSet)
+    case started(NodeStarted)
     /// The node has carried out this command, which came over HTTP.
     case ordered(String)
     /// The node's term, role or leader has changed.
@@ -64,12 +61,10 @@ final class Reporter {
             switch event {
             case .failed(let reason): report(.failed(reason))
             case .hungUp(let reason): report(.hungUp(reason))
-            case .started where startedRun == host.replica.runCount:
-                let witnesses = host.replica.witnessesOfLoss
-                if !witnesses.isEmpty { report(.lostLog(witnesses: witnesses)) }
+            case .started where startedRun == host.replica.runCount: break
             case .started(let started):
                 startedRun = host.replica.runCount
-                report(.started(started, isVoter: host.replica.memory.standing != .nonVoter))
+                report(.started(started))
             default:
                 guard event.isForOperator else { continue }
                 report(.noticed(Event(at: host.clock.now, sequence: 0, kind: .node(node, term, event))))

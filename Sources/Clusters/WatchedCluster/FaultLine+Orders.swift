@@ -41,7 +41,7 @@ extension WatchedCluster {
         switch capability {
         case .calls: nil
         case .setIfAbsent:
-            CommandError("setnx doesn't work on node processes, because older ones can't apply it: use cas")
+            CommandError("setnx doesn't work on node processes, because the HTTP API lacks it: use cas")
         case .clock, .steps: CommandError("the clock of node processes can't be stopped or slowed down")
         case .reset: CommandError("reset doesn't work on node processes: start them with new data directories")
         case .messages: CommandError("hold doesn't work on node processes: use cut, latency or loss")

@@ -86,6 +86,8 @@ struct Source: Sendable {
         if case .node(let node, _, _) = event.kind { self.node = node }
         switch event.kind {
         case .settings: return [event.kind]
+        // A wiped node has no state, and must not pass for one that a revival brings back whole.
+        case .node(_, _, .stopped), .node(_, _, .unwiped): return follow(event)
         case .node(_, let term, .state(let state)):
             self.term = term
             return open(comingBack(with: state, event) + [event.kind])
@@ -133,7 +135,8 @@ extension Event.Kind {
         guard case .node(_, _, let event) = self else { return false }
         switch event {
         case .paused, .resumed, .timerHeld, .timerFreed, .disk: return true
-        case .raft, .started, .stopped, .unwiped, .failed, .hungUp, .applied, .snapshot, .state, .reported, .salvaged,
+        case .stopped(let stopped): return stopped.how == .wipe
+        case .raft, .started, .unwiped, .failed, .hungUp, .applied, .snapshot, .state, .reported, .salvaged,
             .excluded, .ignores:
             return false
         }

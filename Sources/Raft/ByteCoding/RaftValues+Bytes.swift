@@ -220,6 +220,40 @@ extension RemovalNotice: ByteCodable {
     }
 }
 
+extension RollCall: ByteCodable {
+    private enum Code: UInt8 {
+        case unused = 1
+        case spare
+        case used
+    }
+
+    package func write<Output>(to writer: inout ByteWriter<Output>) {
+        writer.write(from)
+        writer.write(firstMembers)
+        switch disk {
+        case .unused(let pledge):
+            writer.write(case: Code.unused, pledge.ticket)
+            writer.write(pledge.proposal)
+            writer.write(pledge.mark)
+        case .spare: writer.write(case: Code.spare)
+        case .used(let voters): writer.write(case: Code.used, voters)
+        }
+    }
+
+    package init<Input>(from reader: inout ByteReader<Input>) throws(ByteReadingError) {
+        let from: NodeID = try reader.read()
+        let firstMembers: NodeSet = try reader.read()
+        let disk: Disk =
+            switch try reader.readCode("state of a disk") as Code {
+            case .unused:
+                .unused(Pledge(ticket: try reader.read(), proposal: try reader.read(), mark: try reader.read()))
+            case .spare: .spare
+            case .used: .used(voters: try reader.read())
+            }
+        self.init(from: from, firstMembers: firstMembers, disk: disk)
+    }
+}
+
 extension KnownLogs: ByteCodable {
     package func write<Output>(to writer: inout ByteWriter<Output>) { writer.write(owners) }
 

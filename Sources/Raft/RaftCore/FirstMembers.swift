@@ -10,7 +10,7 @@ package struct FirstMembers: Hashable, Sendable {
 
     package init(_ nodes: NodeSet, areInForce: Bool) { rawValue = nodes.bits | (areInForce ? 1 : 0) }
 
-    /// Empty if the node doesn't know them, or is of a version that doesn't state them.
+    /// Empty if the node doesn't know them.
     package var nodes: NodeSet { NodeSet(bits: rawValue & ~1) }
 
     /// True while the node's log has no change of members.

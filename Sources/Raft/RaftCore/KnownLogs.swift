@@ -25,7 +25,7 @@ package struct KnownLogs: Hashable, Sendable {
     /// The list as a message carries it.
     package struct Stamp: Hashable, Sendable {
         package let logs: KnownLogs
-        /// The voters according to the sender's log. They decide which advice a node with a lost log gives.
+        /// The voters according to the sender's log. They decide which advice an empty node gives.
         package let voters: NodeSet
 
         package init(_ logs: KnownLogs, voters: NodeSet) {

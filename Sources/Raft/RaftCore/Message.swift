@@ -11,12 +11,13 @@ public struct Message: Hashable, Sendable {
     public var term: Term
     public var body: Body
     /// The disk of the receiver for which the message is meant. A vote names the disk that has asked for it. The requests of
-    /// a leader or a candidate name the disk that it counts. Other messages, and all of versions up to 0.6.0, name none.
+    /// a leader or a candidate name the disk that it counts. Other messages name none, and neither does a message
+    /// that was decoded from the library's binary form.
     package var addressee: Incarnation = .unknown
     /// The cluster ID of the sender's log.
     package var clusterID = ClusterID()
     package var firstMembers: FirstMembers = FirstMembers()
-    /// `nil` unless the sender is a standalone node of 0.6.0 or later.
+    /// `nil` unless the sender is a standalone node.
     package var knownLogs: KnownLogs.Stamp?
 
     public init(from: NodeID, incarnation: Incarnation, to: NodeID, term: Term, body: Body) {

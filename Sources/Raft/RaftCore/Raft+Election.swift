@@ -103,7 +103,7 @@ extension Raft {
 
     /// A node that can't start an election forgets its silent leader when the timer expires, so that clients are no
     /// longer redirected to it.
-    package mutating func forgetLeader() {
+    mutating func forgetLeader() {
         guard case .follower(var following) = role else { return }
         following.leader = nil
         role = .follower(following)
@@ -269,7 +269,7 @@ extension Raft {
     }
 
     /// Whether the candidate runs on a disk that a later one has replaced. If its log is more up-to-date than this one, it
-    /// may have been added again. That holds only if it names an addressee: earlier versions campaign without a vote, too.
+    /// may have been added again. That is believed only if its request names an addressee.
     private func isFromReplacedDisk(_ request: VoteRequest, _ message: Message) -> Bool {
         guard enforces(.rememberIdentity), let known = configuration.incarnation(of: message.from) else { return false }
         let mayBeAddedAgain = request.last > log.last && message.addressee != .unknown

@@ -56,9 +56,9 @@ extension Raft {
         message.addressee != .unknown && message.addressee != incarnation && enforces(.rememberIdentity)
     }
 
-    /// Continues as a follower with a new incarnation, because the old one has lost its log.
+    /// Continues as a follower with a new incarnation, because the old one may have had a log.
     package mutating func replaceIncarnation(by new: Incarnation) {
-        precondition(new > incarnation, "\(id) can't return from incarnation \(incarnation) to \(new)")
+        precondition(new >= incarnation, "\(id) can't return from incarnation \(incarnation) to \(new)")
         incarnation = new
         role = .follower(FollowerState())
     }

@@ -12,10 +12,9 @@ public enum Violation: Hashable, Sendable, Error, CustomStringConvertible {
     /// Another invariant is broken (``Raft/checkInvariants()``).
     case invariant(String)
 
-    /// Instructions for making a node that lost its disk a voter again (thesis §3.8). The option comes first, because
-    /// a supervisor may start the node as soon as its directory is gone.
+    /// Instructions for making a node that lost its disk a voter again (thesis §3.8).
     package static let diskAdvice =
-        "add --replaces to the node's command line, move its directory away and restart it, then remove and add it in raft-tui watch"
+        "move the node's directory away and restart it, then remove and add it in raft-tui watch"
 
     public var description: String {
         switch self {

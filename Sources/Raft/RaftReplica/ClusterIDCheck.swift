@@ -2,8 +2,8 @@ import RaftCore
 
 /// The ``ClusterID`` of a node's log, and the check of messages against it.
 ///
-/// Until entry 1 is committed, the logs of one cluster can have different cluster IDs, because each of its first leaders
-/// may have appended an entry 1. So a message is rejected only if no node of the same cluster could have sent it.
+/// A founder's ID is bound from the start. An ID that isn't bound belongs to entry 1, and is replaced together with that entry.
+/// A message is rejected only if no node of the same cluster could have sent it.
 struct ClusterIDCheck: Sendable {
     private(set) var clusterID = ClusterID()
     /// The cluster ID that has yet to be written to the log.
@@ -22,6 +22,12 @@ struct ClusterIDCheck: Sendable {
         firstTerm = raft.log.term(at: LogIndex(1))
         // A log without an ID doesn't record whether it is bound. Assuming so can only keep this node out.
         if stored.number == 0 { clusterID.isBound = raft.snapshot != nil || raft.log.lastIndex > LogIndex(1) }
+    }
+
+    /// Marks an empty disk as a founder of the cluster with this ID.
+    mutating func mark(with founded: ClusterID) {
+        clusterID = founded
+        unsaved = founded
     }
 
     /// Whether `message`, which has another cluster ID, provably comes from another cluster.
@@ -56,8 +62,7 @@ struct ClusterIDCheck: Sendable {
     /// Updates a cluster ID that isn't bound yet, after a step of `raft`.
     ///
     /// - Parameter message: The step's input, if it was a message.
-    /// - Parameter draw: Returns a new cluster ID, if this node has appended entry 1 as the leader.
-    mutating func update(after message: Message?, _ raft: Raft, draw: () -> ClusterID) {
+    mutating func update(after message: Message?, _ raft: Raft) {
         let before = clusterID
         if let message, message.body.isFromLeader, message.from == raft.leader { offered = message.clusterID }
         if let message, case .snapshot = message.body, message.term == raft.currentTerm {
@@ -65,7 +70,7 @@ struct ClusterIDCheck: Sendable {
             clusterID = message.clusterID
         } else if raft.log.term(at: LogIndex(1)) != firstTerm {
             firstTerm = raft.log.term(at: LogIndex(1))
-            clusterID = raft.role.name == .leader ? draw() : message?.clusterID ?? ClusterID()
+            clusterID = message?.clusterID ?? ClusterID()
             clusterID.isBound = false
         }
         if raft.commitIndex > .zero { clusterID.isBound = true }

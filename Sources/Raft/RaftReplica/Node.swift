@@ -93,8 +93,6 @@ package struct Node: Sendable {
     /// Changes the settings from the next step on.
     package mutating func adopt(_ settings: Settings) { raft.adopt(settings) }
 
-    mutating func forgetLeader() { raft.forgetLeader() }
-
     mutating func replaceFirstMembers(by first: Configuration) { raft.replaceFirstMembers(by: first) }
 
     mutating func replaceIncarnation(by new: Incarnation) { raft.replaceIncarnation(by: new) }

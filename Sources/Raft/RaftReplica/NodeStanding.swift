@@ -21,7 +21,7 @@ package enum NodeStanding: Hashable, Sendable {
         case leaderless
         /// The node is its cluster's only member.
         case alone
-        /// Nodes of 0.1.0 can share a log although their first members differ. Both lists may have a majority, so the
+        /// Disks of 0.1.0 can share a log although their first members differ. Both lists may have a majority, so the
         /// shorter one yields even if it has a leader.
         case fewerFirstMembers
     }
@@ -91,13 +91,14 @@ extension Replica {
 
     mutating func updateStanding(after change: NodeStanding.Change) {
         let before = exclusion
-        memory.standing = memory.standing.after(
-            change, hasVote: memory.glance?.isVoter == true && memory.addressedDisk == nil)
+        let hasVote = memory.glance?.isVoter == true && memory.addressedDisk == nil && !isBlank
+        memory.standing = memory.standing.after(change, hasVote: hasVote)
         if exclusion != before { emit(.excluded(exclusion)) }
     }
 
     /// Updates the standing after a step of Raft.
     mutating func updateStanding(from before: Node.Glance, to after: Node.Glance) {
+        if after.term != before.term { memory.founding = nil }
         if after.isVoter != before.isVoter { updateStanding(after: .vote) }
         if after.isLeader, !before.isLeader {
             memory.contacts = FollowerContacts()
@@ -107,8 +108,8 @@ extension Replica {
         }
         guard after.isHalted, !before.isHalted else { return }
         updateStanding(after: .halt)
-        memory.bootstrap = nil
-        if checksFirstMembers, case .diskLost(let acknowledged, let last) = memory.node?.raft.violation {
+        memory.founding = nil
+        if isStandalone, case .diskLost(let acknowledged, let last) = memory.node?.raft.violation {
             diskIdentity?.loss = Identity.Loss(acknowledged: acknowledged, last: last)
             memory.isIdentityUnsaved = true
         }

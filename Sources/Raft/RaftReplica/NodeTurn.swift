@@ -13,7 +13,7 @@ package final class NodeTurn: Sendable {
 
     package enum Output: Sendable {
         case message(Message, number: UInt64)
-        case notice(RemovalNotice, to: NodeID)
+        case notice(PeerNotice, to: NodeID)
         indirect case reply(Reply, to: Requester)
         indirect case sync(Sync)
         indirect case draft(SnapshotDraft)

@@ -9,29 +9,31 @@ extension Replica {
 
     /// Returns whether Raft may handle `message`.
     mutating func admit(_ message: Message, at now: Instant) -> Bool {
-        if checksFirstMembers, !admitUnlessLogIsLost(message) { return false }
-        let isOther = checksFirstMembers && hasOtherFirstMembers(message)
+        if isBlank {
+            meetCluster(in: message, at: now)
+            return false
+        }
+        let isOther = isStandalone && hasOtherFirstMembers(message)
         if isOther || message.clusterID.number != memory.idCheck.clusterID.number, let raft = memory.node?.raft,
             isOther || memory.idCheck.isForeign(message, raft)
         {
             ignore(message, raft)
             return false
         }
-        if memory.bootstrap != nil, !admitWhileEmpty(message, at: now) { return false }
-        if memory.strangers.contains(message.from),
-            !message.isBootstrapped || message.clusterID.number == clusterID.number
-        {
-            memory.strangers.remove(message.from)
-            updateStanding(after: .peerReturned(message.from))
+        if memory.founding != nil, !admitsAsFounder(message) { return false }
+        if !message.isFromCluster || message.clusterID.number == clusterID.number { forgetStranger(message.from) }
+        if isStandalone {
+            memory.emptyPeers.remove(message.from)
+            adoptFirstMembers(of: message)
+            noteAddressee(of: message)
         }
-        if checksFirstMembers { noteAddressee(of: message) }
         switch message.body {
         // A candidate with an empty log was a member only if it was one from the start.
-        case .voteRequest(let request) where !message.isBootstrapProbe || message.incarnation == .first:
+        case .voteRequest(let request):
             if request.last != .zero || firstMembers.contains(message.from) { notifyIfRemoved(message.from) }
         case .append(let append) where exclusion != nil && message.term >= term:
             updateStanding(after: .ownLeader(message.clusterID, commit: append.commit))
-        case .appendResponse(let response) where checksFirstMembers && message.term == term:
+        case .appendResponse(let response) where isStandalone && message.term == term:
             guard case .accepted(let match) = response.outcome, let commit = memory.glance?.commit else { break }
             memory.contacts.note(message, match: match, commit: commit, at: now)
         default: break
@@ -42,7 +44,7 @@ extension Replica {
     /// Ignores a message from another cluster. If that cluster's leader takes this node for a member, clients will do
     /// so too. The node then rejects them, unless it is part of a working cluster.
     private mutating func ignore(_ message: Message, _ raft: Raft) {
-        // This may be a late heartbeat of the node's own leader, from before it appended entry 1.
+        // An empty node belongs to no cluster yet.
         guard message.clusterID != ClusterID() else { return }
         if !memory.strangers.contains(message.from) {
             memory.strangers.insert(message.from)
@@ -60,18 +62,22 @@ extension Replica {
         updateStanding(after: .foreignLeader(message.from, conflict))
     }
 
+    /// Notes that a peer doesn't belong to another cluster.
+    mutating func forgetStranger(_ peer: NodeID) {
+        guard memory.strangers.contains(peer) else { return }
+        memory.strangers.remove(peer)
+        updateStanding(after: .peerReturned(peer))
+    }
+
     /// Updates the cluster ID after a step, and stamps it on the step's messages, which begin at `first`.
     mutating func stampMessages(from first: Int, after input: NodeInput) {
         if !memory.idCheck.clusterID.isBound, let raft = memory.node?.raft {
             var message: Message?
             if case .raft(.message(let received)) = input { message = received }
-            var idCheck = memory.idCheck
-            idCheck.update(after: message, raft) { drawsClusterID ? ClusterID(random: random.next()) : ClusterID() }
-            memory.idCheck = idCheck
-            if raft.log.last != .zero || idCheck.clusterID.isBound { memory.bootstrap = nil }
+            memory.idCheck.update(after: message, raft)
         }
         guard first < effects.messages.count else { return }
-        let members = checksFirstMembers ? statedMembers : FirstMembers()
+        let members = isStandalone ? statedMembers : FirstMembers()
         for index in first..<effects.messages.count {
             effects.messages[index].clusterID = memory.idCheck.clusterID
             effects.messages[index].firstMembers = members
@@ -86,19 +92,19 @@ extension Replica {
         if raft.configuration.voters.count > 1 { updateStanding(after: .clusterGrew) }
         let notice = RemovalNotice(index: index, clusterID: clusterID)
         for member in raft.configuration(at: index.previous).members where !raft.configuration.contains(member.id) {
-            if member.id == id { handle(notice) } else { send(notice, to: member.id) }
+            if member.id == id { handle(notice) } else { send(.removal(notice), to: member.id) }
         }
     }
 
     /// Notifies a candidate that has missed its removal.
-    private mutating func notifyIfRemoved(_ candidate: NodeID) {
+    mutating func notifyIfRemoved(_ candidate: NodeID) {
         guard let raft = memory.node?.raft, raft.commitIndex > .zero, !raft.configuration.contains(candidate),
             !raft.configuration(at: raft.commitIndex).contains(candidate)
         else { return }
-        send(RemovalNotice(index: raft.commitIndex, clusterID: clusterID), to: candidate)
+        send(.removal(RemovalNotice(index: raft.commitIndex, clusterID: clusterID)), to: candidate)
     }
 
-    private mutating func send(_ notice: RemovalNotice, to peer: NodeID) {
+    mutating func send(_ notice: PeerNotice, to peer: NodeID) {
         if canReach(peer) { turn.notices.append((notice, peer)) }
     }
 

@@ -8,6 +8,7 @@ extension Replica {
     /// The node's faults and settings, with the links that were used or changed.
     package var faults: Faults {
         var node = NodeFaults(id, isDown: !isRunning && !isReadingDisk)
+        if isWiped, node.isDown { node.apply(.stop(.wipe)) }
         if memory.isPaused { node.apply(.pause) }
         node.apply(.holdTimer(isTimerHeld))
         node.apply(.disk(disk))
@@ -28,6 +29,7 @@ extension Replica {
         for link in faults.links { turn.events.append(.link(link)) }
         // Emit this even if the disk works, because for a stopped node it may be the only event that names the node.
         emit(.disk(disk))
+        if faults[id].isWiped { emit(.stopped(NodeStopped(how: .wipe))) }
         var reported = faults
         reported[id] = NodeFaults(id)
         reported[id].apply(.disk(disk))

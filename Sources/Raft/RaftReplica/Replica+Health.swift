@@ -17,7 +17,7 @@ extension Replica {
     /// Returns the voters that can commit an entry now, in the order of their last answers, the latest first. This leader
     /// is the last. Returns `nil` unless the node is a standalone leader.
     package func answeringVoters(at now: Instant) -> [NodeID]? {
-        guard checksFirstMembers, let raft = memory.node?.raft, case .leader(let leadership) = raft.role else {
+        guard isStandalone, let raft = memory.node?.raft, case .leader(let leadership) = raft.role else {
             return nil
         }
         let configuration = raft.configuration

@@ -11,12 +11,7 @@ extension Replica {
     package enum Input: Sendable {
         /// A message arrived. `number` identifies it in events.
         case message(Message, number: UInt64)
-        /// Another node reports that this one was removed.
-        case notice(RemovalNotice)
-        /// A peer has rejected a connection, for example because it has a different secret.
-        case rejected(by: NodeID)
-        /// A peer has turned a connection away, because it is still reading its disk.
-        case peerIsReading(NodeID)
+        case notice(PeerNotice)
         /// Client requests. Those of one turn are handled together. `forwardingUntil` is set if the client knows only
         /// this node: the node then forwards requests that need the leader, until the client's call ends at that time.
         case requests([ClientRequest], from: Requester, forwardingUntil: Instant? = nil)
@@ -62,8 +57,7 @@ extension Replica {
         /// Messages to send now. They go before the writes, because the network round trip takes longer than the local
         /// sync.
         package var messages: [(message: Message, number: UInt64)] = []
-        /// Notices for nodes that were removed.
-        package var notices: [(notice: RemovalNotice, to: NodeID)] = []
+        package var notices: [(notice: PeerNotice, to: NodeID)] = []
         /// Writes that share one sync. ``Input/written`` follows.
         package var writes: [Write] = []
         /// A new cluster ID, to be written in one frame with ``writes``, even if there are none.

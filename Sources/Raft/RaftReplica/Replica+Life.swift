@@ -29,8 +29,13 @@ extension Replica {
     mutating func finishDiskOperation(_ failure: String?, at now: Instant) {
         if let failure {
             emit(.failed(reason: failure))
+            // The start belongs to an undo, and would leave a standalone node with an empty disk.
+            if isStandalone, case .restore = diskOperation { orders.removeAll { $0 == .start } }
         } else if case .restore = diskOperation {
             diskTerm = wipedTerm
+            isWiped = false
+            // Otherwise a disk that is still empty would count as one that is meant for an existing cluster.
+            if isStandalone, let restored = diskIdentity { identity.incarnation = restored.incarnation }
             emit(.unwiped)
         } else if case .salvage = diskOperation {
             emit(.salvaged)
@@ -41,7 +46,7 @@ extension Replica {
 
     /// Starts a new run from the contents of the disk.
     mutating func begin(_ opened: OpenedDisk, port: Int?, at now: Instant) {
-        let (found, recovered) = (prepareBootstrap(from: opened, at: now), opened.recovered)
+        let (found, recovered) = (prepareFounding(from: opened, at: now), opened.recovered)
         identity.incarnation = max(identity.incarnation, found.incarnation)
         var raft = Raft(
             id: id, incarnation: found.incarnation, configuration: found.configuration, settings: settings,
@@ -50,11 +55,12 @@ extension Replica {
         if let loss = found.loss { raft.haltAgain(acknowledged: loss.acknowledged, last: loss.last) }
         raft.probesNewVoters = probesNewVoters
         runCount += 1
+        isWiped = false
         var node = Node(raft: raft, machine: opened.machine)
         node.appliesLater = appliesLater
         // In one process, a wiped disk gets a new incarnation at once. A standalone node can't know whether it is new.
         let isNew = recovered.hasNoEntries && found.incarnation == .first
-        node.recovery.isComplete = isNew && !checksFirstMembers
+        node.recovery.isComplete = isNew && !isStandalone
         (memory.glance, memory.node) = (node.glance(), node)
         memory.idCheck = ClusterIDCheck(recovered.clusterID, raft)
         knownLogs = found.knownLogs
@@ -98,6 +104,7 @@ extension Replica {
         if how == .wipe || isInMemory { identity.incarnation = identity.incarnation.next }
         diskTerm = term
         if how == .wipe { (wipedTerm, diskTerm) = (diskTerm, .zero) }
+        isWiped = how == .wipe
         dropTurn()
         for pending in memory.waiting.all {
             turn.replies.append((Reply(id: pending.id, result: .unknown), pending.from))
@@ -110,6 +117,7 @@ extension Replica {
     package mutating func begin(anew identity: Identity) {
         self.identity = identity
         links.forget()
+        isWiped = false
         (isTimerHeld, disk, diskOperation, orders) = (false, .ok, nil, [])
     }
 }
@@ -136,7 +144,7 @@ extension Replica {
             emit(.disk(condition))
         case .link(let peer, let change): changeLink(to: peer, change, at: now)
         case .messages(let action, let peer, let messages): handleMessages(to: peer, action, messages)
-        case .campaign: handle(.raft(.campaign), at: now)
+        case .campaign: if mayCampaign { handle(.raft(.campaign), at: now) }
         case .snapshot: handle(.takeSnapshot, at: now)
         case .appendNoops(let count): handle(.raft(.propose(Array(repeating: .noop, count: count))), at: now)
         case .changeMembers(let added, let removed):

@@ -89,8 +89,8 @@ extension Replica {
     private var ownDeadline: Instant? {
         guard isAwake else { return nil }
         if isTimerHeld, memory.glance?.isLeader != true { return nil }
-        guard let questions = memory.bootstrap?.deadline else { return memory.glance?.deadline }
-        return min(questions, memory.glance?.deadline ?? questions)
+        guard let rollCall = memory.founding?.deadline else { return memory.glance?.deadline }
+        return min(rollCall, memory.glance?.deadline ?? rollCall)
     }
 
     /// The next action that waits only for its time: a timer of the node, or the delivery of a message.

@@ -18,11 +18,12 @@ extension Replica {
         var idCheck = ClusterIDCheck()
         /// Whether ``Replica/diskIdentity`` has yet to be written.
         var isIdentityUnsaved = false
-        /// `nil` unless the node is empty and checks first members.
-        @Rare package internal(set) var bootstrap: Bootstrap?
-        var lostLogCheck = LostLogCheck()
+        /// `nil` once a standalone node follows a leader, or has seen an election of the cluster that it has founded.
+        @Rare package internal(set) var founding: Founding?
         /// Another disk of this node that a better informed peer has addressed last.
-        var addressedDisk: Incarnation?
+        package internal(set) var addressedDisk: Incarnation?
+        /// The peers that have reported a disk without this cluster's mark, and have sent no message since.
+        package internal(set) var emptyPeers: NodeSet = NodeSet()
         /// The peers whose last message came from another cluster.
         package internal(set) var strangers: NodeSet = NodeSet()
         /// Whether the node has ignored a message in this run because it came from another cluster.

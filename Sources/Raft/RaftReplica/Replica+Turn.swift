@@ -21,7 +21,7 @@ extension Replica {
         }
         wasSeen = false
         putMessagesOnLinks(at: now)
-        if checksFirstMembers { stampKnownLogs() }
+        if isStandalone { stampKnownLogs() }
         swap(&actions, &turn)
         startDiskWork(&actions)
     }
@@ -62,7 +62,7 @@ extension Replica {
     private mutating func continueWork(at now: Instant) {
         if mustStop, turn.isEmpty { return end(.kill) }
         guard isAwake else { return }
-        finishChangeOfIncarnation()
+        finishJoining()
         if !memory.deferred.isEmpty {
             let inputs = memory.deferred
             memory.deferred = []

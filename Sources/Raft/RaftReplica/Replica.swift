@@ -37,19 +37,19 @@ package struct Replica: Sendable {
     /// The term on the disk of a stopped node, and the term on the disk that was wiped last.
     var diskTerm = Term.zero
     var wipedTerm = Term.zero
+    /// True from a wipe until the node starts, or gets its disk back.
+    var isWiped = false
 
-    /// Whether the node draws a cluster ID if it appends entry 1. Clusters in one process need none, because each has
-    /// a random number of its own.
-    package var drawsClusterID = false
-    /// Whether the node checks its cluster's first members, and looks for lost logs. Clusters in one process need neither.
-    package var checksFirstMembers: Bool = false
+    /// Whether the node is alone in its process, and must find out which cluster its disk belongs to. Nodes that share a process
+    /// get the right disks from it.
+    package var isStandalone: Bool = false
     /// Whether the node checks that new voters work before they take over. In one process, lessons show the bare change.
     package var probesNewVoters: Bool = false
     /// The identity of the disk that was opened last.
     @Rare var diskIdentity: Identity?
     /// The nodes that are known to have had a log. Each start reads them from the disk.
     var knownLogs = KnownLogs()
-    /// An incarnation that no earlier disk of this node has had, in case the node finds that it has lost its log.
+    /// An incarnation that no earlier disk of this node has had, in case a blank disk follows a leader.
     package var spareIncarnation: Incarnation = .first
 
     var links = Links()
@@ -102,9 +102,8 @@ package struct Replica: Sendable {
                 turn.events.append(.delivered(delivered))
             }
             handle(.raft(.message(message)), at: now)
-        case .notice(let notice): handle(notice)
-        case .rejected(let peer): memory.bootstrap?.note(.rejectsNode, of: peer, at: now)
-        case .peerIsReading(let peer): memory.bootstrap?.note(.isReading, of: peer, at: now)
+        case .notice(.removal(let notice)): handle(notice)
+        case .notice(.rollCall(let call)): handle(call, at: now)
         case .requests(let requests, let requester, let end): accept(requests, from: requester, forwardingUntil: end)
         case .forwarded(let request, let requester, let clusterID): accept(request, from: requester, of: clusterID)
         case .leaderReply(let reply): send(reply)
@@ -149,7 +148,7 @@ package struct Replica: Sendable {
         memory.node?.handle(input, at: now, into: &effects)
         stampMessages(from: first, after: input)
         takeEffects()
-        if checksFirstMembers, case .raft(.message(let message)) = input { learnLogs(from: message) }
+        if isStandalone, case .raft(.message(let message)) = input { learnLogs(from: message) }
         guard let before, let glance = memory.glance else { return }
         updateStanding(from: before, to: glance)
         if before.isLeader, glance.committedChange > before.committedChange {

@@ -10,17 +10,15 @@ package struct Identity: Hashable, Sendable {
     package var incarnation: Incarnation
     /// The initial members of the cluster.
     package var configuration: Configuration
-    /// True if a node that has joined with `--replaces` has learned ``configuration`` from a leader. Otherwise such a
-    /// node has only its own guess.
+    /// True if a node that has joined later has learned ``configuration`` from a leader. Otherwise such a node has only its
+    /// own guess.
     package var isAdopted: Bool = false
     /// Whether the disk has ever had a log. If so, a missing log is an error.
     var hasLog = false
     /// Set once a leader has found that this disk lacks acknowledged entries. The node then halts at every start.
     package var loss: Loss?
-    /// It is stored in a second frame of the file, which programs before 0.6.0 ignore. So a downgrade stays possible.
+    /// It is stored in a second frame of the file.
     package var knownLogs: KnownLogs = KnownLogs()
-    /// True for `--replaces`: a first disk that is still empty gets this incarnation, too. It isn't stored.
-    package var isReplacement: Bool = false
 
     /// The proof of a lost disk: the node had acknowledged more entries than its log has.
     package struct Loss: Hashable, Sendable {
@@ -140,13 +138,10 @@ extension Identity {
         try found.checkLogIsThere(on: disk)
         var (log, recovered) = try WriteAheadLog.open(
             on: disk, segmentBytesMax: segmentBytesMax, format: format, loading: &contents)
-        let stored = found
-        found.hasLog = true
-        // A supervisor may have started the node on its new disk before the operator could add the option.
-        if isReplacement, found.incarnation == .first, recovered.hasNoEntries {
-            (found.incarnation, found.loss) = (incarnation, nil)
+        if !found.hasLog {
+            found.hasLog = true
+            try found.write(to: &log.disk)
         }
-        if found != stored { try found.write(to: &log.disk) }
         return (found, log, recovered)
     }
 

@@ -73,13 +73,11 @@ package struct Salvage {
         var (log, recovered) = try WriteAheadLog.open(
             on: disk, segmentBytesMax: WriteAheadLog<D>.segmentBytesMax, format: .marked, loading: &contents,
             isSalvage: true)
-        var clusterID = ClusterID(random: random)
-        clusterID.isBound = true
         let term = recovered.hardState.term.next
         let write = Write(
             number: 1, hardState: HardState(term: term, vote: identity.node), first: recovered.log.lastIndex.next,
             entries: [Entry(term: term, payload: .configuration(newMembers))])
-        try log.append([write], clusterID: clusterID)
+        try log.append([write], clusterID: ClusterID(random: random))
         try log.sync()
         if try log.disk.names().contains(Identity.nameDuringSalvage) {
             try log.disk.rename(Identity.nameDuringSalvage, to: Identity.name)

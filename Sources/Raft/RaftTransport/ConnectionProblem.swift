@@ -6,12 +6,12 @@ import Platform
 package enum ConnectionProblem: Hashable, Sendable {
     /// The address can't be reached, for this reason.
     case unreachable(String)
-    /// The other end has closed the connection without an answer, as nodes before wire version 7 do.
+    /// The other end has closed the connection without an answer.
     case unanswered
     /// An HTTP server answers at the address.
     case http
-    /// The peer is starting, and still reading its disk.
-    case readingDisk
+    /// The peer runs a version before 0.7.0.
+    case outdated
     /// The peer's list of nodes lacks this one.
     case unlisted
     case otherSecret
@@ -21,8 +21,8 @@ package enum ConnectionProblem: Hashable, Sendable {
     /// True if a node runs at the peer's address, and refuses to work with this one.
     package var isRejection: Bool {
         switch self {
-        case .unreachable, .unanswered, .http, .readingDisk: false
-        case .unlisted, .otherSecret, .rejected: true
+        case .unreachable, .unanswered, .http: false
+        case .outdated, .unlisted, .otherSecret, .rejected: true
         }
     }
 

@@ -7,14 +7,12 @@ import RaftCore
 package protocol EndpointDelegate: AnyObject {
     /// A message arrived. `number` identifies it in events.
     func endpoint(_ endpoint: Endpoint, received message: Message, number: UInt64)
-    /// A peer reports that this node was removed.
-    func endpoint(_ endpoint: Endpoint, received notice: RemovalNotice)
+    /// A notice arrived.
+    func endpoint(_ endpoint: Endpoint, received notice: PeerNotice)
     /// All input that has arrived so far was delivered.
     func endpointFinishedReading(_ endpoint: Endpoint)
     /// A peer forwards a client's request. The answer goes to ``Endpoint/answer(_:with:)``.
     func endpoint(_ endpoint: Endpoint, asked request: [UInt8], from origin: Endpoint.RequestOrigin)
-    /// A peer has turned a connection away, because it is still reading its disk.
-    func endpoint(_ endpoint: Endpoint, foundReading peer: NodeID)
     /// A connection was closed for a reason worth a line in the log.
     func endpoint(_ endpoint: Endpoint, closedConnectionBecause reason: String)
 }
@@ -54,8 +52,6 @@ package final class Endpoint {
     /// Whether the node handles incoming messages. While it is paused, they wait in the sockets and in ``inbound``.
     package private(set) var isReading = true
     private var isClosed = false
-    /// True while the node reads its disk. All callers are turned away with this reason then.
-    package var isReadingDisk: Bool = false
 
     /// The maximum number of connections in ``unproven``.
     static let unprovenMax = 256
@@ -131,13 +127,13 @@ package final class Endpoint {
     /// The peers that have accepted this node's present connection.
     package var connectedPeers: NodeSet { NodeSet(outbound.filter(\.value.isEstablished).keys) }
 
+    /// The connected peers that answer no roll call, because they run an earlier version.
+    package var olderPeers: NodeSet { connectedPeers.subtracting(NodeSet(outbound.filter(\.value.hasRollCalls).keys)) }
+
     package var problems: [NodeID: ConnectionProblem] { outbound.compactMapValues(\.problem) }
 
     /// Tries again to connect to all peers, also to those for which there is no message.
     package func reconnect() { for connection in outbound.values { connection.connect() } }
-
-    /// Tries to connect to a peer at once, however often that has failed.
-    package func connectSoon(to peer: NodeID) { outbound[peer]?.connectSoon() }
 
     /// The result of sending a message.
     package enum Sending: Sendable {
@@ -158,7 +154,7 @@ package final class Endpoint {
     }
 
     /// Sends a notice with the next ``flush()``, if there is a connection.
-    package func send(_ notice: RemovalNotice, to peer: NodeID) { outbound[peer]?.send(notice) }
+    package func send(_ notice: PeerNotice, to peer: NodeID) { outbound[peer]?.send(notice) }
 
     /// Why a request has no answer.
     package enum AskingFailure: Error, Sendable {
@@ -244,11 +240,6 @@ package final class Endpoint {
         return listener.close().flatMapError { [loop] _ in loop.makeSucceededVoidFuture() }
     }
 
-    /// Returns the HTTP address for a peer of this version. An older one gets none instead of a name, which it rejects.
-    func httpAddress(forVersion version: UInt8) -> String {
-        version >= Frame.hostNamesVersion || Address(httpAddress) != nil ? httpAddress : ""
-    }
-
     /// Stores the HTTP address that a peer has sent.
     func learn(_ httpAddress: String, of peer: NodeID) { httpAddresses[peer] = httpAddress.isEmpty ? nil : httpAddress }
 
@@ -287,14 +278,15 @@ package final class Endpoint {
         if secret != nil, hello.nonce.isEmpty {
             return "\(hello.from) has no secret: start all nodes with the same --secret-file"
         }
-        if !members.contains(hello.from) { return Endpoint.refusal(ofUnlisted: hello.from) }
-        return isReadingDisk ? Endpoint.refusal(byReading: node) : nil
+        if hello.latestVersion < Frame.earliestVersion { return Endpoint.refusal(ofOutdated: hello.from) }
+        return members.contains(hello.from) ? nil : Endpoint.refusal(ofUnlisted: hello.from)
     }
 
-    /// Callers recognize this text. For those up to 0.6.0 it is an ordinary rejection, which makes an empty node wait, too.
-    static func refusal(byReading node: NodeID) -> String { "\(node) is still reading its disk" }
+    package static func refusal(ofOutdated node: NodeID) -> String {
+        "\(node) runs a version before 0.7.0: first upgrade all nodes to 0.8.0, or stop all nodes and upgrade them together"
+    }
 
-    /// Callers recognize this text, also from nodes of version 7.
+    /// Callers recognize this text.
     static func refusal(ofUnlisted node: NodeID) -> String { "\(node) is not a member of this cluster" }
 
     /// Whether the caller has opened another connection after the one that began with `hello`, and this node has

@@ -6,17 +6,12 @@ import RaftCore
 
 extension Frame {
     private static let magic: UInt32 = 0x7466_6172  // "raft"
-    /// The version in which every connection begins, and the one that both ends may agree on.
+    /// The version of the hello's own format. The versions of the other frames are negotiated.
     static let helloVersion: UInt8 = 7
-    static let latestVersion: UInt8 = 11
-    /// The first version in which messages state their first members.
-    static let firstMembersVersion: UInt8 = 8
-    /// The first version in which an HTTP address may have a host name.
-    static let hostNamesVersion: UInt8 = 9
-    /// The first version in which messages state the logs that their sender knows of.
-    static let knownLogsVersion: UInt8 = 10
-    /// The first version in which messages name the disk that they address.
-    static let addresseeVersion: UInt8 = 11
+    /// The version of raft-tui 0.7.0 and 0.8.0. Peers of an earlier one are refused.
+    static let earliestVersion: UInt8 = 11
+    /// The version that has added the roll call.
+    static let latestVersion: UInt8 = 12
 
     private enum Code: UInt8 {
         case hello = 1
@@ -30,11 +25,12 @@ extension Frame {
         case request
         case reply
         case clusterID
-        case notice
+        case removal
         case version
         case firstMembers
         case knownLogs
         case addressee
+        case rollCall
     }
 
     /// Returns the frame as it is sent: its length, and then its content.
@@ -95,7 +91,8 @@ extension Frame {
             writer.write(wantsHandled)
             writer.write(form)
         case .clusterID(let clusterID): writer.write(case: Code.clusterID, clusterID)
-        case .notice(let notice): writer.write(case: Code.notice, notice)
+        case .notice(.removal(let notice)): writer.write(case: Code.removal, notice)
+        case .notice(.rollCall(let call)): writer.write(case: Code.rollCall, call)
         case .version(let version):
             writer.write(case: Code.version)
             writer.write(version)
@@ -147,7 +144,8 @@ extension Frame {
             self = .message(
                 frame: try reader.read(), number: try reader.read(), wantsHandled: try reader.read(), try reader.read())
         case .clusterID: self = .clusterID(try reader.read())
-        case .notice: self = .notice(try reader.read())
+        case .removal: self = .notice(.removal(try reader.read()))
+        case .rollCall: self = .notice(.rollCall(try reader.read()))
         case .version: self = .version(try reader.readByte())
         case .firstMembers: self = .firstMembers(FirstMembers(rawValue: try reader.read()))
         case .knownLogs: self = .knownLogs(KnownLogs.Stamp(try reader.read(), voters: try reader.read()))

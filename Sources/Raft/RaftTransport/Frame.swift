@@ -24,14 +24,14 @@ enum Frame {
     case message(frame: UInt64, number: UInt64, wantsHandled: Bool, MessageForm)
     /// The cluster ID of all following messages on the connection.
     case clusterID(ClusterID)
-    case notice(RemovalNotice)
-    /// The highest version that both nodes speak, before the welcome. Only a caller of version 8 or later gets it.
+    case notice(PeerNotice)
+    /// The highest version that both nodes speak. It precedes the welcome.
     case version(UInt8)
-    /// The first members for all following messages on the connection, from version 8 on.
+    /// The first members for all following messages on the connection.
     case firstMembers(FirstMembers)
-    /// The known logs for all following messages on the connection, from version 10 on.
+    /// The known logs for all following messages on the connection.
     case knownLogs(KnownLogs.Stamp)
-    /// The addressee of all following messages on the connection, from version 11 on.
+    /// The addressee of all following messages on the connection.
     case addressee(Incarnation)
     /// Asks for ``handled(frame:)``.
     case fence
@@ -59,7 +59,7 @@ package struct Hello: Hashable, Sendable {
     package var incarnation: Incarnation
     /// The node that should accept the connection.
     package var to: NodeID
-    /// The caller's HTTP address as `host:port`; empty if it has none.
+    /// The caller's HTTP address as `host:port`; empty if it has none, or if that has a host name, which may be too long.
     package var httpAddress: String
     /// A fresh random number; empty if the cluster has no secret.
     package var nonce: [UInt8]
@@ -67,9 +67,8 @@ package struct Hello: Hashable, Sendable {
     package var life: UInt64 = 0
     /// The number of this connection among those from the same run to the same peer, counted from 1.
     package var call: UInt64 = 0
-    /// The highest version that the caller speaks; 0 from a node of version 7. Those reject a hello of any other
-    /// version or length, so it is sent in the highest byte of ``call``, which they only compare.
-    package var latestVersion: UInt8 = 0
+    /// The highest version that the caller speaks. It is sent in the highest byte of ``call``.
+    package var latestVersion: UInt8 = Frame.latestVersion
 
     package init(
         cluster: UInt64, from: NodeID, incarnation: Incarnation, to: NodeID, httpAddress: String = "",

@@ -152,10 +152,8 @@ final class InboundConnection: ChannelInboundHandler {
         caller = hello
         greeting?.cancel()
         decoder.sizeMax = Frame.sizeMax
-        let version = min(hello.latestVersion, Frame.latestVersion)
-        if version >= Frame.firstMembersVersion { write(.version(version)) }
-        let httpAddress = endpoint.httpAddress(forVersion: version)
-        write(.welcome(Welcome(cluster: endpoint.cluster, node: endpoint.node, httpAddress: httpAddress)))
+        write(.version(min(hello.latestVersion, Frame.latestVersion)))
+        write(.welcome(Welcome(cluster: endpoint.cluster, node: endpoint.node, httpAddress: endpoint.httpAddress)))
         endpoint.greeted(by: hello, on: self)
         // A paused node completes the handshake, and leaves all later data in the socket.
         if !endpoint.isReading { channel.setOption(.autoRead, value: false).whenComplete { _ in } }

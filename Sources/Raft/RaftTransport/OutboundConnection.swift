@@ -41,8 +41,8 @@ final class OutboundConnection {
     private var firstMembers = FirstMembers()
     private var knownLogs: KnownLogs.Stamp?
     private var addressee = Incarnation.unknown
-    /// The highest version that both ends speak.
-    private var version = Frame.helloVersion
+    /// The highest version that both ends speak; 0 until the peer has named it.
+    private var version: UInt8 = 0
     /// The reason why the last attempt has failed; `nil` once the peer has accepted a connection.
     private(set) var problem: ConnectionProblem?
     private var isRejected = false
@@ -151,18 +151,17 @@ final class OutboundConnection {
             (clusterID, firstMembers) = (ClusterID(), FirstMembers())
             knownLogs = nil
             addressee = .unknown
-            version = Frame.helloVersion
+            version = 0
             isRejected = false
             framesSent = 0
             framesHandled = 0
             frameAsked = 0
             var hello = Hello(
                 cluster: endpoint.cluster, from: endpoint.node, incarnation: endpoint.incarnation, to: peer,
-                httpAddress: endpoint.httpAddress(forVersion: Frame.helloVersion),
+                httpAddress: Address(endpoint.httpAddress) == nil ? "" : endpoint.httpAddress,
                 nonce: endpoint.secret == nil ? [] : Secret.nonce())
             calls += 1
             (hello.life, hello.call) = (endpoint.number, calls)
-            hello.latestVersion = Frame.latestVersion
             self.hello = hello
             (isWelcome, isProven) = (false, false)
             write(.hello(hello), to: channel)
@@ -210,6 +209,8 @@ final class OutboundConnection {
 
     var isEstablished: Bool { if case .open = state { isWelcome } else { false } }
 
+    var hasRollCalls: Bool { version > Frame.earliestVersion }
+
     // MARK: - Sending
 
     func send(_ message: Message, number: UInt64, wantsHandled: Bool) -> Endpoint.Sending {
@@ -217,19 +218,18 @@ final class OutboundConnection {
             connect()
             return .unreachable
         }
-        // Before the welcome, the peer's version is unknown, and the message would arrive without its stamps.
-        let hasStamps = message.firstMembers != FirstMembers() || message.knownLogs != nil
-        guard mayTalk, isWelcome || !hasStamps else { return .unreachable }
+        // The peer of a standalone node may be too old for the stamps, which is known only with its welcome.
+        guard mayTalk, isWelcome || message.knownLogs == nil else { return .unreachable }
         guard channel.isWritable else { return .full }
-        if version >= Frame.addresseeVersion, message.addressee != addressee {
+        if message.addressee != addressee {
             addressee = message.addressee
             write(.addressee(addressee), to: channel)
         }
-        if version >= Frame.knownLogsVersion, let stamp = message.knownLogs, stamp != knownLogs {
+        if let stamp = message.knownLogs, stamp != knownLogs {
             knownLogs = stamp
             write(.knownLogs(stamp), to: channel)
         }
-        if version >= Frame.firstMembersVersion, message.firstMembers != firstMembers {
+        if message.firstMembers != firstMembers {
             firstMembers = message.firstMembers
             write(.firstMembers(message.firstMembers), to: channel)
         }
@@ -244,8 +244,9 @@ final class OutboundConnection {
         return .sent
     }
 
-    func send(_ notice: RemovalNotice) {
+    func send(_ notice: PeerNotice) {
         guard case .open(let channel) = state else { return connect() }
+        if case .rollCall = notice, !hasRollCalls { return }
         if mayTalk, channel.isWritable { write(.notice(notice), to: channel) }
     }
 
@@ -317,6 +318,9 @@ final class OutboundConnection {
         switch frame {
         case .welcome(let welcome):
             guard welcome.cluster == endpoint.cluster, welcome.node == peer, hasProof else { return false }
+            guard version >= Frame.earliestVersion else {
+                return giveUp(.outdated, because: Endpoint.refusal(ofOutdated: peer))
+            }
             (isWelcome, problem) = (true, nil)
             endpoint.learn(welcome.httpAddress, of: peer)
             pause = OutboundConnection.pauseMin
@@ -327,16 +331,10 @@ final class OutboundConnection {
         case .version(let version):
             self.version = version
             return true
-        case .refusal(Endpoint.refusal(byReading: peer)):
-            (isRejected, problem) = (true, .readingDisk)
-            endpoint.delegate?.endpoint(endpoint, foundReading: peer)
-            return false
         case .refusal(let reason):
-            isRejected = true
-            problem = reason == Endpoint.refusal(ofUnlisted: endpoint.node) ? .unlisted : .rejected(reason)
-            endpoint.delegate?.endpoint(endpoint, closedConnectionBecause: "\(peer) rejected the connection: \(reason)")
-            pause = OutboundConnection.pauseMax
-            return false
+            let isUnlisted = reason == Endpoint.refusal(ofUnlisted: endpoint.node)
+            return giveUp(
+                isUnlisted ? .unlisted : .rejected(reason), because: "\(peer) rejected the connection: \(reason)")
         case .challenge(let nonce, let proof): return answer(nonce, proof)
         case .reply(let number, let bytes):
             asked.removeValue(forKey: number)?.answer(.success(bytes))
@@ -344,6 +342,14 @@ final class OutboundConnection {
         case .hello, .proof, .message, .fence, .request, .clusterID, .notice, .firstMembers, .knownLogs, .addressee:
             return false
         }
+    }
+
+    /// Reports why the two nodes can't work together. Returns false, because the connection ends.
+    private func giveUp(_ problem: ConnectionProblem, because reason: String) -> Bool {
+        (isRejected, self.problem) = (true, problem)
+        endpoint.delegate?.endpoint(endpoint, closedConnectionBecause: reason)
+        pause = OutboundConnection.pauseMax
+        return false
     }
 
     /// Whether the peer has proved that it knows the secret. Always true if the cluster has no secret.
@@ -354,11 +360,7 @@ final class OutboundConnection {
         guard case .open(let channel) = state, let hello, let secret = endpoint.secret, !isProven,
             secret.accepts(proof, of: .called, hello, nonce)
         else {
-            (isRejected, problem) = (true, .otherSecret)
-            let reason = "\(peer) has a different secret"
-            endpoint.delegate?.endpoint(endpoint, closedConnectionBecause: reason)
-            pause = OutboundConnection.pauseMax
-            return false
+            return giveUp(.otherSecret, because: "\(peer) has a different secret")
         }
         isProven = true
         write(.proof(secret.proof(of: .caller, hello, nonce)), to: channel)

@@ -35,7 +35,7 @@ final class DiskHost {
 
     /// Opens the disk, checks that it is this node's, and returns its contents. A new disk gets `identity`.
     ///
-    /// - Parameter mayBeLost: True if the node asks its peers whether it has had a log. Any other node would take an empty
+    /// - Parameter mayBeLost: True for a standalone node, whose empty disk has no vote. Any other node would take an empty
     ///   disk for the one on which it has voted, and break its promises.
     func open(_ identity: Identity, mayBeLost: Bool = false) throws(StorageError) -> (
         contents: OpenedDisk, opening: Int
@@ -135,8 +135,9 @@ final class DiskHost {
     func unwipe() throws(StorageError) {
         guard let backup = wipedDisk.take() else { return }
         hasDisk = true
-        guard directory.hasBackup(backup) else { throw .missing(path: directory.path) }
-        try directory.restore(backup)
+        if directory.hasBackup(backup) { return try directory.restore(backup) }
+        // The user may have moved it back.
+        guard directory.hasIdentity else { throw .missing(path: directory.path) }
     }
 }
 

@@ -28,20 +28,16 @@ extension NodeHost {
         }
     }
 
-    /// Opens the disk and the port. A standalone node with a used disk opens its port first, so that empty peers wait for it
-    /// instead of founding a cluster (`Bootstrap`).
+    /// Opens the disk, and then the port.
     private func open(as identity: Identity) -> EventLoopFuture<Void> {
         let endpoint = Endpoint(
             loop: loop, cluster: identity.cluster, node: id, incarnation: identity.incarnation, members: [],
             secret: secret, delegate: self)
         let parts = NIOLoopBound((host: self, endpoint: endpoint), eventLoop: loop)
-        endpoint.isReadingDisk = replica.checksFirstMembers && isDiskUsed
-        let mayBeLost = replica.checksFirstMembers
-        let earlyPort = endpoint.isReadingDisk ? listen(with: endpoint) : nil
-        return (earlyPort?.map { _ in } ?? loop.makeSucceededVoidFuture())
-            .flatMap { [disk, loop] in disk.submit(on: loop) { try $0.open(identity, mayBeLost: mayBeLost) } }
+        let mayBeLost = replica.isStandalone
+        return disk.submit(on: loop) { try $0.open(identity, mayBeLost: mayBeLost) }
             .flatMap { opened in
-                (earlyPort ?? parts.value.host.listen(with: parts.value.endpoint)).map { port in
+                parts.value.host.listen(with: parts.value.endpoint).map { port in
                     let (host, endpoint) = parts.value
                     host.begin(opened.contents, Resources(endpoint: endpoint, opening: opened.opening), port: port)
                 }
@@ -53,8 +49,6 @@ extension NodeHost {
                     .flatMapErrorThrowing { _ in }.flatMapThrowing { throw StartFailure(reason: error) }
             }
     }
-
-    private var isDiskUsed: Bool { (try? Identity.exists(on: DirectoryDisk(readingOnly: disk.path))) == true }
 
     /// Opens the node's port, and returns its number.
     private func listen(with endpoint: Endpoint) -> EventLoopFuture<Int> {
@@ -74,7 +68,6 @@ extension NodeHost {
         address.port = port
         disk.writesSnapshots.isOn = true
         resources.endpoint.replaceIncarnation(by: opened.identity.incarnation)
-        resources.endpoint.isReadingDisk = false
         self.resources = resources
         handle(.opened(opened, port: port))
         watchFiles()

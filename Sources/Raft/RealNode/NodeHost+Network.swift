@@ -14,7 +14,7 @@ extension NodeHost: EndpointDelegate {
         step(.message(message, number: number))
     }
 
-    package func endpoint(_ endpoint: Endpoint, received notice: RemovalNotice) {
+    package func endpoint(_ endpoint: Endpoint, received notice: PeerNotice) {
         guard resources?.endpoint === endpoint else { return }
         step(.notice(notice))
     }
@@ -24,17 +24,9 @@ extension NodeHost: EndpointDelegate {
         endTurn()
     }
 
-    package func endpoint(_ endpoint: Endpoint, foundReading peer: NodeID) {
-        guard resources?.endpoint === endpoint else { return }
-        handle(.peerIsReading(peer))
-    }
-
     package func endpoint(_ endpoint: Endpoint, closedConnectionBecause reason: String) {
         guard resources?.endpoint === endpoint else { return }
         change { $0.emit(.hungUp(reason: reason)) }
-        for (peer, problem) in endpoint.problems where problem.isRejection {
-            step(.rejected(by: peer))
-        }
         endTurn()
     }
 }
@@ -52,10 +44,7 @@ extension NodeHost {
         // or stopped, each message asks its receiver for a confirmation. For earlier ones, ``activity()`` asks.
         switch resources?.endpoint.send(message, number: number, wantsHandled: clock.rate < 1) ?? .unreachable {
         case .sent: counters.count(message)
-        case .unreachable:
-            // An empty node waits only a second for its peers, and a pause between two attempts could take most of that.
-            if message.isBootstrapProbe { endpoint?.connectSoon(to: message.to) }
-            emitLost(number, to: message.to, .unreachable)
+        case .unreachable: emitLost(number, to: message.to, .unreachable)
         case .full: emitLost(number, to: message.to, .full)
         }
     }

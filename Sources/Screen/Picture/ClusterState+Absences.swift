@@ -17,6 +17,8 @@ package struct Absence: Hashable, Sendable {
         case lostDisk
         /// A watched node runs on another disk than the one that counts, which may still exist.
         case otherDisk
+        /// A watched node has no log, and has seen no election. It waits for the other first members, or for a leader.
+        case emptyDisk
         /// A watched node runs on the disk of another cluster.
         case foreignDisk
         case cutOff(from: Counterpart)
@@ -48,6 +50,8 @@ extension ClusterState {
         // A learner's disk is recorded only when it becomes a voter.
         let hasOtherDisk = members.incarnation(of: node.id) != node.incarnation && !members.learners.contains(node.id)
         if hasOtherDisk, remembersDisks { return shows(.start) ? .lostDisk : .otherDisk }
+        let isEmpty = node.term == .zero && node.log.last == .zero
+        if isEmpty, !shows(.start), remembersDisks { return .emptyDisk }
         return node.disk == .ok ? nil : .disk(node.disk)
     }
 

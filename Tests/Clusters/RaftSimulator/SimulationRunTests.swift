@@ -121,10 +121,7 @@ struct SimulationRunTests {
         }
     }
 
-    private static let operatorsDefects: [World.Sabotage] = [
-        .noFirstMembers, .keptClusterID, .ignoredReplaces, .forgottenHalt, .unnoticedEmptyDisk, .onlyVotesGuarded,
-        .forgottenLogs, .forgottenFormerVoters,
-    ]
+    private static let operatorsDefects: [World.Sabotage] = [.keptClusterID, .unawaitedFounders, .countedEmptyDisk]
 
     @Test(
         "the operator loses a committed entry if nodes forget which cluster or disk they have", .long,
@@ -144,7 +141,7 @@ struct SimulationRunTests {
     private static let volumeDefects: [World.Sabotage: String] = [
         .ignoredOldDisk: "doesn't work on its right disk", .borrowedAcknowledgement: "its disk was replaced",
         .forgottenPromise: "runs on an outdated copy", .unaddressedEntries: "its disk was replaced",
-        .unaddressedVotes: "Leader Completeness", .silentStart: "while a survivor read its disk",
+        .unaddressedVotes: "Leader Completeness", .forgottenHalt: "has forgotten its halt",
         .unprobedVoters: "the cluster has stopped",
     ]
 

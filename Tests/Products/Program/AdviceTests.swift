@@ -6,14 +6,14 @@ import Testing
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct AdviceTests {
     private let nodes: NodeProcesses
-    private static let advice = "add --replaces to the node's command line, move its directory away and restart it"
+    private static let advice = "move the node's directory away and restart it"
 
     init() throws { nodes = try NodeProcesses() }
 
     private func replaceDisk(of node: Int) throws {
         nodes.kill(node)
         try FileManager.default.moveItem(atPath: nodes.path("n\(node)"), toPath: nodes.path("away-\(node)"))
-        try nodes.start(node, options: ["--replaces"])
+        try nodes.start(node)
     }
 
     private func removeAndAdd(_ node: Int) throws {
@@ -24,7 +24,8 @@ struct AdviceTests {
 
     @Test("a damaged log is replaced, while the only other holder of a write is down", .long)
     func damage() throws {
-        try nodes.start(1, 2)
+        try nodes.found()
+        nodes.kill(3)
         try nodes.set("a", "precious" + String(repeating: "\0", count: 2_048), at: 1)
         try nodes.set("b", "precious", at: 1)
         nodes.kill(1, 2)
@@ -47,15 +48,16 @@ struct AdviceTests {
         "a disk of an earlier cluster is kept out, and so is one of a node that ran alone", .long,
         arguments: [false, true])
     func otherFounding(isAlone: Bool) throws {
-        try nodes.start(3, isAlone: isAlone)
-        if !isAlone { try nodes.start(1) }
+        if isAlone { try nodes.start(3, isAlone: true) } else { try nodes.found() }
         try nodes.set("x", "last year", at: 3)
         try nodes.wait(forStatusOf: 3, toContain: "founding")
         try nodes.set("y", "the founding is on disk now", at: 3)
-        nodes.kill(1, 3)
-        try? FileManager.default.removeItem(atPath: nodes.path("n1"))
-        try nodes.start(1, 2)
+        try nodes.swapDisk(of: 3, shelving: "last-year")
+        nodes.kill(1, 2)
+        for name in ["n1", "n2"] where !isAlone { try FileManager.default.removeItem(atPath: nodes.path(name)) }
+        try nodes.found()
         try nodes.set("x", "this year", at: 1)
+        try nodes.swapDisk(of: 3, shelving: "this-year", mounting: "last-year")
         try nodes.start(3)
         let cause = isAlone ? "without --peers" : "disk of another cluster"
         try nodes.wait(forStatusOf: 3, toContain: cause)
@@ -77,7 +79,7 @@ struct AdviceTests {
 
     @Test("a node that comes back empty gives up its vote, while the only other holder of a write is down")
     func lostDisk() throws {
-        try nodes.startAndMeet()
+        try nodes.found()
         nodes.kill(2)
         try nodes.set("x", "precious", at: 1)
         nodes.kill(1, 3)
@@ -94,7 +96,7 @@ struct AdviceTests {
     @Test(
         "after two of three nodes have come back empty, the third is salvaged, and they join without an option", .long)
     func twoLostDisks() throws {
-        try nodes.startAndMeet()
+        try nodes.found()
         nodes.kill(3)
         try nodes.set("x", "precious", at: 1)
         nodes.kill(2)
@@ -116,7 +118,7 @@ struct AdviceTests {
 
     @Test("a second process with a copied disk is reported, and stopping it loses nothing")
     func copiedDisk() throws {
-        try nodes.start(1, 3)
+        try nodes.found()
         try nodes.set("x", "1", at: 1)
         nodes.kill(3)
         try nodes.startCopy(of: 3)
@@ -129,7 +131,8 @@ struct AdviceTests {
 
     @Test("a directory of another cluster or in use is refused, and the advice names no empty one")
     func wrongDirectory() throws {
-        try nodes.start(1, 2)
+        try nodes.found()
+        nodes.kill(3)
         try nodes.set("x", "1", at: 1)
         let second = nodes.arguments(of: 3).map { $0 == "3" ? "1" : $0 }.dropLast(2)
         #expect(try Program.run(Array(second), status: 2).errors.hasSuffix("stop that process first\n"))
@@ -153,22 +156,24 @@ struct AdviceTests {
         #expect(try nodes.get("x", at: 3) == "1")
     }
 
-    @Test("a node that was removed before it ever ran finds out")
-    func removedWhileEmpty() throws {
-        try nodes.start(1, 2)
+    @Test("a node that was removed and stopped is no problem, although its peers still have its address")
+    func removedAndStopped() throws {
+        try nodes.found()
+        nodes.kill(3)
         try nodes.order("remove 3")
-        try nodes.set("x", "1", at: 1)
+        let members = nodes.addresses.split(separator: ",").prefix(2).joined(separator: ",")
+        try nodes.wait("a clean status") { try Program.run(["status", "--strict", members], status: nil).status == 0 }
+        #expect(try nodes.status().errors.contains("all members have other addresses: leave it out"))
         try nodes.start(3)
         try nodes.wait(forStatusOf: 3, toContain: "was removed")
     }
 
     @Test("a survivor is salvaged, the old majority stays apart, and the others join with empty disks", .long)
     func salvage() throws {
-        try nodes.start(1, 2)
+        try nodes.found()
         try nodes.set("x", "1", at: 1)
         let disk = nodes.path("n1")
         #expect(try Program.run(["salvage", disk, "--force"], status: 2).errors.contains("in use"))
-        try nodes.start(3)
         nodes.kill(1)
         let before = try Program.run(["log", disk]).output
         let preview = try Program.run(["salvage", disk]).output

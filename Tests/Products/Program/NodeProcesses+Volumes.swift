@@ -4,9 +4,14 @@ import RaftStorage
 import Testing
 
 extension NodeProcesses {
-    /// Starts all nodes, and waits until each has stored that the others have a log.
-    func startAndMeet() throws {
-        for node in all { try start(node) }
+    /// Starts all nodes, and waits until each serves as a voter.
+    func found(options: [String] = []) throws {
+        for node in all { try start(node, options: options) }
+        for node in all { try wait("n\(node) to serve") { ask(node, "GET /health").status == 200 } }
+    }
+
+    /// Waits until each node has stored that the others have a log. Only then is an empty node of 0.8.0 safe.
+    func waitUntilLogsAreKnown() throws {
         for node in all {
             let disk = try DirectoryDisk(readingOnly: path("n\(node)"))
             try wait("n\(node) to know its peers") {

@@ -7,8 +7,8 @@ import Testing
 final class NodeProcesses {
     let directory: TemporaryDirectory
     let all: ClosedRange<Int>
-    /// The program that nodes run from their next start on.
-    var program = Program.path
+    /// The nodes that run another program than the one under test, from their next start on.
+    var earlierPrograms: [Int: String] = [:]
     private let ports: [Int]
     private var processes: [Int: pid_t] = [:]
     private static let token = "72e1fa6eb3edae89076f2103770ba10a350c06c7e86d939e8f71bbd1f5a0825d"
@@ -59,7 +59,8 @@ final class NodeProcesses {
         let log = open(path("\(node).log"), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o600)
         defer { close(log) }
         processes[node] = try ChildProcess.start(
-            program, arguments, environment: [:], descriptors: [nil, nil, log], group: getpgrp())
+            earlierPrograms[node] ?? Program.path, arguments, environment: [:], descriptors: [nil, nil, log],
+            group: getpgrp())
     }
 
     func kill(_ nodes: Int..., with signal: Int32 = SIGKILL) {
@@ -79,9 +80,12 @@ final class NodeProcesses {
 
     func httpPort(of node: Int) -> Int { ports[all.count + node - 1] }
 
-    static func ask(port: Int, _ request: String, _ body: String = "") -> (status: Int, body: String) {
+    static func ask(port: Int, _ request: String, _ body: String = "", once name: String? = nil) -> (
+        status: Int, body: String
+    ) {
         guard let socket = try? TestSocket(to: port) else { return (0, "") }
-        let fields = "Host: localhost\r\nAuthorization: Bearer \(token)\r\nContent-Length: \(body.utf8.count)"
+        let key = name.map { "Idempotency-Key: \($0)\r\n" } ?? ""
+        let fields = "\(key)Host: localhost\r\nAuthorization: Bearer \(token)\r\nContent-Length: \(body.utf8.count)"
         try? socket.write("\(request) HTTP/1.1\r\n\(fields)\r\n\r\n\(body)")
         guard let head = try? socket.readHead() else { return (0, "") }
         let status = head[0].split(separator: " ").dropFirst().first.flatMap { Int($0) } ?? 0

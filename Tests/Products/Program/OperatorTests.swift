@@ -49,14 +49,15 @@ struct OperatorTests {
         try nodes.start(1, isAlone: true)
         try nodes.set("x", "precious", at: 1)
         try nodes.start(2, options: patient)
-        try awaitDiagnosis("n2 founds no cluster, because n1 runs without it")
+        try awaitDiagnosis("n1 rejects n2: restart n1 with n2,n3 in --peers, and then type add 2")
         nodes.kill(1)
         try nodes.start(1)
         try nodes.start(3, options: patient)
-        #expect(try awaitDiagnosis("n3 founds no cluster, because n1 has one") == 0)
-        try awaitDiagnosis("n2 is in --peers, but isn't a member")
+        try nodes.wait(forStatusOf: 3, toContain: "n3 runs, but isn't a member")
+        try nodes.set("y", "1", at: 1)
+        #expect(try awaitDiagnosis("n2 runs, but isn't a member") == 0)
         let health = nodes.ask(3, "GET /health")
-        #expect(health.status == 503 && health.body.contains("n1 has one"))
+        #expect(health.status == 503 && health.body.contains("type add 3"))
         try nodes.order("add 2 3")
         #expect(try nodes.get("x", at: 3) == "precious")
         try nodes.wait("health") { nodes.ask(3, "GET /health").status == 200 }
@@ -64,7 +65,8 @@ struct OperatorTests {
 
     @Test("status fails while two clusters serve, and an exclusion ends with the other cluster")
     func twoClusters() throws {
-        try nodes.start(2, 3)
+        try nodes.found()
+        try nodes.swapDisk(of: 1, shelving: "volume")
         try nodes.set("x", "theirs", at: 2)
         try nodes.start(1, isAlone: true)
         try nodes.set("x", "mine", at: 1)
@@ -74,7 +76,7 @@ struct OperatorTests {
         try nodes.wait(forStatusOf: 1, toContain: "excluded")
         nodes.kill(2, 3)
         for name in ["n2", "n3"] { try FileManager.default.removeItem(atPath: nodes.path(name)) }
-        try nodes.start(2, 3, options: ["--replaces"])
+        try nodes.start(2, 3)
         #expect(try nodes.get("x", at: 1) == "mine")
     }
 
@@ -82,7 +84,7 @@ struct OperatorTests {
     func otherMembers() throws {
         try nodes.start(1, options: ["--peers", "7=127.0.0.1:\(FreePort.any())"], isAlone: true)
         nodes.kill(1)
-        try nodes.start(1, 2)
+        try nodes.found()
         try nodes.set("x", "1", at: 1)
         nodes.kill(1)
         try nodes.start(1)
@@ -180,22 +182,19 @@ struct OperatorTests {
         #expect(try nodes.get("x", at: 1) == "kept" && founding() != before)
     }
 
-    @Test("--replaces takes the vote away also after a start without it")
-    func lateReplacement() throws {
-        try nodes.start(3)
-        nodes.kill(3)
-        for options in [["--replaces"], []] {
-            try nodes.start(3, options: options)
-            #expect(nodes.ask(3, "GET /metrics").body.contains("\nraft_is_voter 0"))
-            nodes.kill(3)
-        }
+    @Test("a node with --replaces founds no cluster, even with all its peers")
+    func replacement() throws {
+        try nodes.start(1, 2)
+        try nodes.start(3, options: ["--replaces"])
+        try nodes.wait(forStatusOf: 1, toContain: "n3 founds no cluster, because it was once started with --replaces")
     }
 
     @Test("empty nodes found no cluster beside a node that rejects them")
     func rejection() throws {
         try nodes.start(1, options: ["--cluster", "other"], isAlone: true)
         try nodes.start(2, 3, options: patient)
-        for node in 2...3 { try awaitDiagnosis("n\(node) founds no cluster, because n1 rejects it") }
+        for node in 2...3 { try awaitDiagnosis("rejects n\(node): n1 belongs to another cluster") }
+        #expect(nodes.ask(2, "GET /health").body.contains("n1 belongs to another cluster"))
     }
 
     @Test("a hanging disk shows everywhere, and no other node can be stopped or removed then", .long)
@@ -219,7 +218,8 @@ struct OperatorTests {
     @Test("status names a change that waits, and giving it up keeps the old voters", .long)
     func givenUpChange() throws {
         let nowhere = ",4=127.0.0.1:\(FreePort.any())"
-        try nodes.start(1, 2)
+        try nodes.found()
+        nodes.kill(3)
         try nodes.set("x", "1", at: 1)
         for node in 1...2 {
             nodes.kill(node)
@@ -243,7 +243,8 @@ struct OperatorTests {
 
     @Test("a restarted node answers a local read with the keys that it has, and reports no others as absent")
     func localRead() throws {
-        try nodes.start(1, 2)
+        try nodes.found()
+        nodes.kill(3)
         try nodes.set("early", "1", at: 2)
         #expect(try nodes.get("early", at: 2) == "1")
         #expect(nodes.ask(2, "POST /fault", "snapshot 2").status == 200)
@@ -289,7 +290,7 @@ struct OperatorTests {
 
     @Test("a node listens on a host name, and its peers redirect clients to the name that it advertises")
     func names() throws {
-        for node in 1...2 {
+        for node in 1...3 {
             let raft = nodes.arguments(of: node)[4].replacing("127.0.0.1", with: "LocalHost")
             try nodes.start(node, options: ["--raft", raft, "--advertise", "node-\(node).example"])
         }

@@ -8,7 +8,7 @@ import Synchronization
 import TestSupport
 import Testing
 
-/// HTTP clients that read and write at random nodes, and the audit of their results.
+/// HTTP clients that read and increment keys at random nodes, and the audit of their results.
 private final class AuditedClients: Sendable {
     private struct State {
         var audit = ClientAudit()
@@ -43,33 +43,32 @@ private final class AuditedClients: Sendable {
     private func work(as number: UInt64) {
         var random = Generator(seed: number)
         while let round = state.withLock({ $0.isOver ? nil : $0.round }) {
-            let port = ports[Int(random.below(UInt64(ports.count)))]
-            // A node that is down would leave a write with an unknown result.
-            if (try? TestSocket(to: port)) != nil {
-                call(round, writing: random.chance(0.5) ? "\(random.next())" : nil, at: port, as: "c\(number)")
-            }
+            call(round, isWrite: random.chance(0.5), as: "c\(number)") { ports[Int(random.below(UInt64(ports.count)))] }
             usleep(10_000)
         }
     }
 
-    /// Writes or reads the key of a round.
+    /// Increments or reads the key of a round. A write has a name, and is repeated at the next port until it is answered.
     @discardableResult
-    func call(_ round: UInt64, writing value: String?, at port: Int, as client: String) -> ClientResult {
+    func call(_ round: UInt64, isWrite: Bool, as client: String, nextPort: () -> Int) -> ClientResult {
         let key = Bytes("k\(round)".utf8)
-        let request: Request = value.map { .write(.set(key: key, value: Bytes($0.utf8))) } ?? .get(key: key, .readindex)
+        let request: Request = isWrite ? .write(.increment(key: key, by: 1)) : .get(key: key, .readindex)
         let number = record { .called(ClientCall(client: client, call: $0, request: request)) }
-        let answer = NodeProcesses.ask(port: port, "\(value == nil ? "GET" : "PUT") /kv/k\(round)", value ?? "")
-        let result: ClientResult =
-            switch answer.status {
-            case 200 where value != nil: .ok
-            // A node may be killed between the head of its response and the body.
-            case 200 where !answer.body.isEmpty: .value(Bytes(answer.body.utf8))
-            case 404: .notFound
-            case 503: .notLeader(nil)
-            default: .unknown
-            }
+        let line = isWrite ? "POST /kv/k\(round)/incr" : "GET /kv/k\(round)"
+        var result = self.result(of: NodeProcesses.ask(port: nextPort(), line, once: "call-\(number)"))
+        while isWrite, result == .unknown, !state.withLock(\.isOver) {
+            usleep(10_000)
+            result = self.result(of: NodeProcesses.ask(port: nextPort(), line, once: "call-\(number)"))
+        }
         record { _ in .returned(ClientReturn(client: client, call: number, result: result)) }
         return result
+    }
+
+    private func result(of answer: (status: Int, body: String)) -> ClientResult {
+        // A node may be killed between the head of its response and the body.
+        let digits = answer.body.filter(\.isNumber)
+        if answer.status == 200, !digits.isEmpty { return .value(Bytes(digits.utf8)) }
+        return answer.status == 404 ? .notFound : .unknown
     }
 
     @discardableResult
@@ -84,7 +83,8 @@ private final class AuditedClients: Sendable {
 
 /// Seeded rounds of mishaps with node processes, while clients work. The seed determines the mishaps, but not their timing.
 ///
-/// If `EARLIER_RAFT_TUI` names a released program, the nodes begin with that, and are upgraded one at a time.
+/// If `EARLIER_RAFT_TUI` names a released program, the nodes begin with that. One more is upgraded before each round, so the
+/// first rounds have both versions.
 @Suite(.serialized, .timeLimit(.minutes(30)))
 struct VolumeRounds {
     @Test(
@@ -92,21 +92,23 @@ struct VolumeRounds {
         arguments: [3, 5])
     func rounds(count: Int) throws {
         let nodes = try NodeProcesses(count: count)
-        let earlier = ProcessInfo.processInfo.environment["EARLIER_RAFT_TUI"]
-        nodes.program = earlier ?? Program.path
-        try nodes.startAndMeet()
+        if let earlier = ProcessInfo.processInfo.environment["EARLIER_RAFT_TUI"] {
+            for node in nodes.all { nodes.earlierPrograms[node] = earlier }
+        }
+        try nodes.found()
+        try nodes.waitUntilLogsAreKnown()
         let clients = AuditedClients(ports: nodes.all.map(nodes.httpPort))
         defer { clients.stop() }
-        if earlier != nil { try upgrade(nodes) }
         let rounds = Effort.rounds(6, thorough: 50)
         for round in rounds {
             clients.begin(round)
+            try upgradeOne(of: nodes)
             try play(round, on: nodes, clients)
             try nodes.waitUntilWell()
         }
         for round in rounds {
             let port = nodes.httpPort(of: Int(round) % count + 1)
-            try nodes.wait("the last read") { clients.call(round, writing: nil, at: port, as: "last").isAnswer }
+            try nodes.wait("the last read") { clients.call(round, isWrite: false, as: "last") { port }.isAnswer }
         }
         clients.stop()
         let audit = clients.audit
@@ -114,13 +116,12 @@ struct VolumeRounds {
         print("\(count) nodes, \(rounds.count) rounds: \(audit.checked) results checked")
     }
 
-    private func upgrade(_ nodes: NodeProcesses) throws {
-        nodes.program = Program.path
-        for node in nodes.all {
-            nodes.kill(node, with: SIGTERM)
-            try nodes.start(node)
-            try nodes.waitUntilWell()
-        }
+    private func upgradeOne(of nodes: NodeProcesses) throws {
+        guard let node = nodes.earlierPrograms.keys.min() else { return }
+        nodes.earlierPrograms[node] = nil
+        nodes.kill(node, with: SIGTERM)
+        try nodes.start(node)
+        try nodes.waitUntilWell()
     }
 
     private func play(_ round: UInt64, on nodes: NodeProcesses, _ clients: AuditedClients) throws {

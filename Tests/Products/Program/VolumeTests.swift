@@ -1,6 +1,5 @@
 import Effort
 import Foundation
-import Platform
 import TestSupport
 import Testing
 
@@ -13,11 +12,11 @@ struct VolumeTests {
 
     /// Starts a follower without its volume, which is then called `volume`. Returns the follower.
     private func forgetVolume() throws -> Int {
-        try nodes.startAndMeet()
+        try nodes.found()
         let follower = try nodes.leader() % 3 + 1
         try nodes.swapDisk(of: follower, shelving: "volume")
         try nodes.start(follower)
-        try nodes.wait(forStatusOf: follower, toContain: "restart it with the volume")
+        try nodes.wait(forStatusOf: follower, toContain: "lacks its volume")
         return follower
     }
 
@@ -29,6 +28,8 @@ struct VolumeTests {
             #expect(try nodes.get("x", at: follower) == "1")
         }
         #expect(try nodes.status("--strict").status == 1)
+        let health = nodes.ask(follower, "GET /health")
+        #expect(health.status == 503 && health.body.contains("it has no vote"), "\(health)")
         try nodes.swapDisk(of: follower, shelving: "empty", mounting: "volume")
         try nodes.start(follower)
         try nodes.waitUntilWell()
@@ -46,6 +47,7 @@ struct VolumeTests {
         try nodes.wait("the warning") { try nodes.log(of: node).contains(cause) }
         try nodes.wait(forStatusOf: node, toContain: remedy)
         #expect(nodes.ask(node, "GET /metrics").body.contains("\nraft_is_voter 0"))
+        #expect(nodes.ask(node, "GET /health").status == 503)
         let status = try nodes.status("--strict")
         #expect(status.status == 1 && status.errors.contains(cause) && !status.errors.contains("any 1 of"))
         try nodes.wait("the advice of watch") {
@@ -54,76 +56,68 @@ struct VolumeTests {
         try nodes.removeAndAdd(node)
     }
 
-    /// Starts n1 so that it hangs while it reads its disk, and n2 and n3 with empty disks. Then kills n1, and repairs its disk.
-    private func interruptReading() throws {
-        let identity = nodes.path("n1/identity")
-        try FileManager.default.moveItem(atPath: identity, toPath: nodes.path("identity"))
-        try #require(mkfifo(identity, 0o600) == 0)
-        try nodes.launch(1, nodes.arguments(of: 1))
-        try nodes.wait(forStatusOf: 1, toContain: "still reading its disk")
-        try nodes.start(2, 3)
-        // A problem is logged after three seconds, and a silent peer is awaited for only one.
-        for node in 2...3 {
-            try nodes.wait("n\(node) to wait") { try nodes.log(of: node).contains("because n1 is still reading") }
-        }
-        let status = try nodes.status()
-        #expect(status.status == 1 && status.errors.hasSuffix("wait until n1 has read its disk\n"), "\(status)")
-        nodes.kill(1)
-        try nodes.wait(forStatusOf: 2, toContain: "the disk of n1 may belong to one")
-        try FileManager.default.removeItem(atPath: identity)
-        try FileManager.default.moveItem(atPath: nodes.path("identity"), toPath: identity)
-    }
-
-    @Test("emptied nodes wait for a survivor that reads its disk, and the volumes bring the cluster back")
-    func survivor() throws {
-        try nodes.startAndMeet()
+    @Test("two nodes in the wrong directory found no second cluster, and their disks bring the first one back")
+    func wrongDirectory() throws {
+        try nodes.found()
         try nodes.set("x", "precious", at: 1)
         nodes.kill(1)
         for node in 2...3 { try nodes.swapDisk(of: node, shelving: "volume-\(node)") }
-        try interruptReading()
+        try nodes.start(2, 3)
+        // A problem is logged after three seconds, which is enough for many elections.
+        try nodes.wait("n2 to wait") { try nodes.log(of: 2).contains("n2 is empty, and waits for n1, because") }
+        let refusal = nodes.ask(2, "GET /kv/x")
+        #expect(refusal.status == 503 && refusal.body.contains("waits for n1"), "\(refusal)")
+        #expect(try nodes.status().errors.contains("no node that answers has a log: start n1"))
+        let tmux = try Tmux(columns: 120, rows: 40)
+        try tmux.shell("\(Program.path) watch \(nodes.addresses)", until: "n2 and n3 are empty")
         try nodes.start(1)
-        try nodes.wait("the advice") { try nodes.status().errors.contains("restart them with the volumes") }
+        try nodes.wait("the advice") { try nodes.status().errors.contains("restart them with the right ones") }
+        try nodes.wait("the survivor's reason") { nodes.ask(1, "GET /health").body.contains("n2 came back empty") }
         try nodes.swapDisk(of: 2, shelving: "empty", mounting: "volume-2")
         try nodes.start(2)
         #expect(try nodes.get("x", at: 2) == "precious")
     }
 
-    @Test("if the survivor is too late, status says how to get its keys back, and that works")
-    func lateSurvivor() throws {
-        try nodes.startAndMeet()
-        try nodes.set("x", "precious", at: 1)
-        nodes.kill(1)
-        for node in 2...3 { try nodes.swapDisk(of: node, shelving: "volume-\(node)") }
-        try nodes.start(2, 3)
-        try nodes.set("y", "new", at: 2)
-        try nodes.start(1)
-        try nodes.wait(forStatusOf: 1, toContain: "excluded")
-        let status = try nodes.status("--strict")
-        #expect(status.status == 1 && status.output.contains("restart them with the volumes"), "\(status)")
-        let tmux = try Tmux(columns: 120, rows: 40)
-        try tmux.shell("\(Program.path) watch \(nodes.addresses)", until: "n1 has the disk of another cluster")
-        #expect(try !tmux.screen.contains("repairs"))
-        for node in 2...3 { try nodes.swapDisk(of: node, shelving: "empty-\(node)", mounting: "volume-\(node)") }
-        try nodes.start(2, 3)
-        try nodes.waitUntilWell()
-        #expect(try nodes.get("x", at: 2) == "precious")
-    }
-
-    @Test("emptied nodes wait for a survivor with a disk of 0.5.0, which doesn't list their logs")
+    @Test("emptied nodes give no vote to a survivor with a disk of 0.5.0, which doesn't list their logs")
     func olderSurvivor() throws {
         let released = try ReleasedTests.unpack("disks.tar.gz", of: .eighth, with: "gzip -dc | tar -x")
-        try FileManager.default.copyItem(atPath: released.path + "/processes/n1", toPath: nodes.path("n1"))
-        try interruptReading()
-        try nodes.start(1)
+        func mount(_ node: Int) throws {
+            try FileManager.default.copyItem(
+                atPath: released.path + "/processes/n\(node)", toPath: nodes.path("n\(node)"))
+        }
+        try mount(1)
+        try nodes.start(1, 2, 3)
+        try nodes.wait("the advice") { try nodes.status().errors.contains("most members have lost their disks") }
+        try nodes.swapDisk(of: 2, shelving: "empty")
+        try mount(2)
+        try nodes.start(2)
         #expect(try nodes.get("hello", at: 2) == "world")
     }
 
-    @Test("a first start that was interrupted twice still founds a cluster of all nodes")
+    @Test("first members that start one by one, and crash in between, all become voters")
     func firstStart() throws {
-        try nodes.start(1)
+        try nodes.start(3, 1)
+        nodes.kill(3)
+        try nodes.start(2)
+        try nodes.wait(forStatusOf: 2, toContain: "waits for n3,")
+        for command in ["wipe 2", "undo"] { #expect(nodes.ask(2, "POST /fault", command).status == 200) }
+        try nodes.start(3)
         nodes.kill(1)
-        try interruptReading()
         try nodes.start(1)
         try nodes.waitUntilWell()
+    }
+
+    @Test("heal brings wiped disks back, also that of a node that was down, and after later faults")
+    func healedWipes() throws {
+        try nodes.found()
+        try nodes.set("x", "precious", at: 1)
+        for (node, command) in [(1, "wipe 1"), (1, "cut 1-3"), (2, "kill 2"), (2, "wipe 2")] {
+            #expect(nodes.ask(node, "POST /fault", command).status == 200)
+        }
+        #expect(try nodes.status().output.contains("wipe 2"))
+        let healed = try Program.run(["heal", nodes.addresses, "--secret-file", nodes.path("secret")]).output
+        #expect(healed.contains("n1 has its wiped disk back") && healed.hasSuffix("healed: revive 2\n"), "\(healed)")
+        try nodes.waitUntilWell()
+        #expect(try nodes.get("x", at: 2) == "precious")
     }
 }

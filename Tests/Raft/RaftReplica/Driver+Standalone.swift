@@ -7,16 +7,28 @@ import RaftStorage
 
 extension Driver {
     /// Starts a standalone n1, whose log has entries of these terms.
-    static func standalone(of count: Int = 3, terms: [UInt64] = []) -> Driver {
+    static func standalone(
+        of count: Int = 3, terms: [UInt64] = [], clusterID: ClusterID = ClusterID(), loss: Identity.Loss? = nil
+    ) -> Driver {
         var driver = Driver(of: count)
-        driver.replica.checksFirstMembers = true
+        driver.replica.isStandalone = true
         driver.replica.probesNewVoters = true
         driver.happen(.intervention(.start))
         var recovered = Recovered()
         recovered.hardState = HardState(term: Term(terms.last ?? 0))
         recovered.entries = terms.map { Entry(term: Term($0), payload: .noop) }
-        let disk = OpenedDisk(identity: driver.replica.identity, recovered: recovered, machine: StateMachine())
+        recovered.clusterID = clusterID
+        var disk = OpenedDisk(identity: driver.replica.identity, recovered: recovered, machine: StateMachine())
+        disk.identity.loss = loss
         driver.happen(.opened(disk, port: nil), .diskOperationEnded(failure: nil))
+        return driver
+    }
+
+    /// Starts an empty n1 that has met a leader, and has stored its new incarnation.
+    static func joining() -> Driver {
+        var driver = standalone()
+        driver.receive(.entries([]))
+        driver.writeAll()
         return driver
     }
 

@@ -123,10 +123,10 @@ struct ReplicaTests {
     @Test("only settings, faults, counters and facts about the disk are outside the memory that a crash replaces")
     func survivors() {
         let settings = [
-            "id", "settings", "firstSettings", "isInMemory", "drawsClusterID", "checksFirstMembers", "probesNewVoters",
+            "id", "settings", "firstSettings", "isInMemory", "isStandalone", "probesNewVoters",
             "appliesLater", "holdsTurns",
         ]
-        let faults = ["isTimerHeld", "disk", "isFrozen", "links", "_diskOperation", "orders"]
+        let faults = ["isTimerHeld", "disk", "isFrozen", "links", "_diskOperation", "orders", "isWiped"]
         let counters = ["runCount", "messageCount", "random"]
         let ofDisk = ["identity", "spareIncarnation", "_diskIdentity", "knownLogs", "diskTerm", "wipedTerm"]
         // A stop clears these with dropTurn, but keeps the events and replies that report it.

@@ -15,7 +15,7 @@ struct StoreRecoveryTests {
 
     @Test("a follower that stays behind has recovered when it reaches the first commit index that it has heard")
     func busyLeader() {
-        var driver = Driver.standalone()
+        var driver = Driver.joining()
         driver.receive(.entries([2], commit: 2))
         #expect(!driver.replica.isStoreRecovered)
         driver.receive(.entries([2, 2], commit: 9))

@@ -23,7 +23,7 @@ final class Recorder: EndpointDelegate {
         wake()
     }
 
-    func endpoint(_ endpoint: Endpoint, received notice: RemovalNotice) {}
+    func endpoint(_ endpoint: Endpoint, received notice: PeerNotice) {}
 
     func endpointFinishedReading(_ endpoint: Endpoint) {}
 
@@ -33,10 +33,6 @@ final class Recorder: EndpointDelegate {
         wake()
         guard request != Array("say nothing".utf8) else { return }
         endpoint.answer(origin, with: request.reversed())
-    }
-
-    func endpoint(_ endpoint: Endpoint, foundReading peer: NodeID) {
-        self.endpoint(endpoint, closedConnectionBecause: "\(peer) is reading")
     }
 
     func endpoint(_ endpoint: Endpoint, closedConnectionBecause reason: String) {
@@ -57,21 +53,6 @@ final class Recorder: EndpointDelegate {
             waiter.promise.succeed()
             return true
         }
-    }
-}
-
-struct VersionTests {
-    @Test("a caller of version 7 gets only the frames that it knows", arguments: [0, 8] as [UInt8])
-    func answer(version: UInt8) throws {
-        let peer = try Peer(n2)
-        var hello = Hello(cluster: 7, from: n1, incarnation: .first, to: n2)
-        hello.latestVersion = version
-        let socket = try TestSocket(to: peer.port)
-        try socket.write(Array(Frame.hello(hello).encoded().readableBytesView))
-        let expected = (version == 0 ? Frame.welcome(Welcome(cluster: 7, node: n2)) : .version(min(version, 9)))
-            .encoded()
-        #expect(try socket.read(expected.readableBytes) == Array(expected.readableBytesView))
-        withExtendedLifetime(peer) {}
     }
 }
 
@@ -148,7 +129,7 @@ final class Peer: Sendable {
         }
     }
 
-    /// Sends a message like a node process, which waits for the peer's version.
+    /// Sends a message like a node process, which waits for the peer's welcome.
     func send(to peer: NodeID, addressee: Incarnation) throws {
         var message = message(to: peer)
         message.knownLogs = KnownLogs.Stamp(KnownLogs([]), voters: [])

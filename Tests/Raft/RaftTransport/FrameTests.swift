@@ -47,6 +47,8 @@ struct FrameTests {
             .welcome(Welcome(cluster: 5, node: NodeID(3), httpAddress: "[::1]:9003")), .refusal("no"), .fence,
             .knownLogs(KnownLogs.Stamp(KnownLogs(Configuration(count: 3).members), voters: [NodeID(2)])),
             .addressee(Incarnation(9)), .handled(frame: 8), .request(number: 5, [1, 2, 3]), .reply(number: 5, []),
+            .notice(.rollCall(RollCall(from: NodeID(1), firstMembers: [1, 2], disk: .spare))),
+            .notice(.rollCall(RollCall(from: NodeID(1), firstMembers: [1, 2], disk: .used(voters: [2])))),
         ]
     }
 

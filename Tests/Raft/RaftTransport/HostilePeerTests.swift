@@ -185,10 +185,14 @@ struct HostilePeerTests {
     }
 
     @Test(
-        "a connection is closed if the listener is another node or from another cluster",
-        arguments: [Welcome(cluster: 8, node: NodeID(2)), Welcome(cluster: 7, node: NodeID(3))])
-    func somebodyElse(welcome: Welcome) throws {
+        "a connection is closed if the listener is another node, from another cluster, or of a version before 0.7.0",
+        arguments: [
+            (Welcome(cluster: 8, node: NodeID(2)), 11), (Welcome(cluster: 7, node: NodeID(3)), 11),
+            (Welcome(cluster: 7, node: NodeID(2)), 10),
+        ] as [(Welcome, UInt8)])
+    func somebodyElse(welcome: Welcome, version: UInt8) throws {
         let listener = try FakePeer { channel in
+            channel.write(Frame.version(version).encoded(), promise: nil)
             channel.writeAndFlush(Frame.welcome(welcome).encoded(), promise: nil)
         }
         defer { listener.close() }
@@ -197,7 +201,8 @@ struct HostilePeerTests {
         // The node connects again once it has closed the connection.
         try one.until { $0.clientErrors.count > 1 }
         let errors = try one.clientErrors()
-        #expect(errors.allSatisfy { $0.hasPrefix("n2 ") && $0.contains("unexpected") }, "\(errors)")
+        let cause = version < Frame.earliestVersion ? "upgrade" : "unexpected"
+        #expect(errors.allSatisfy { $0.hasPrefix("n2 ") && $0.contains(cause) }, "\(errors)")
     }
 
     private var hello: ByteBuffer { Self.hello(from: n2) }

@@ -6,7 +6,7 @@ import Testing
 
 @testable import RaftTransport
 
-/// Frames of wire versions 7 to 11, recorded between nodes of released versions.
+/// Frames that were recorded between nodes of released versions. Wire version 11 has them all, in the same form.
 struct ReleasedFramesTests {
     private var frames: [String: Frame] = [:]
 
@@ -57,7 +57,7 @@ struct ReleasedFramesTests {
         #expect(hello.call == 45)
         #expect(welcome == Welcome(cluster: hello.cluster, node: NodeID(3), httpAddress: "127.0.0.1:44673"))
         #expect(clusterID.number == 0x2e18_4dce_61e8_8f75)
-        #expect(notice == RemovalNotice(index: LogIndex(9), clusterID: clusterID))
+        #expect(notice == .removal(RemovalNotice(index: LogIndex(9), clusterID: clusterID)))
     }
 
     @Test("a released version's messages have the same meaning")
@@ -129,15 +129,12 @@ struct ReleasedFramesTests {
         #expect(stamp == KnownLogs.Stamp(KnownLogs(Configuration(count: 2).members), voters: [1, 2]))
     }
 
-    @Test("the addressee of version 11 has the same meaning, and a node that reads its disk is still recognized")
+    @Test("the addressee of version 11 has the same meaning")
     func version11() {
-        guard case .version(11)? = frames["11-version"], case .addressee(let addressee)? = frames["11-addressee"],
-            case .refusal(let reason)? = frames["11-reading-disk"]
-        else {
+        guard case .version(11)? = frames["11-version"], case .addressee(let addressee)? = frames["11-addressee"] else {
             Issue.record("a frame has the wrong kind: \(frames)")
             return
         }
         #expect(addressee == Incarnation.first)
-        #expect(reason == Endpoint.refusal(byReading: NodeID(2)))
     }
 }

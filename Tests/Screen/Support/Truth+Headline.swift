@@ -123,7 +123,7 @@ extension Truth {
         case .down: raft(node) == nil
         case .paused: replicas[node]?.memory.isPaused == true
         case .halted: raft(node)?.violation != nil
-        case .unreachable, .foreignDisk: false
+        case .unreachable, .emptyDisk, .foreignDisk: false
         case .disk(let condition): replicas[node]?.disk == condition
         case .lostDisk, .otherDisk:
             configurations.contains {

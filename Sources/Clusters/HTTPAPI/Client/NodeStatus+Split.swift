@@ -32,7 +32,7 @@ extension NodeStatus {
         return leadsMajority(among: all) && other.leadsMajority(among: all) ? "each leads a majority of its own" : nil
     }
 
-    private var isFounded: Bool { clusterID != nil || commit > .zero }
+    private var isFounded: Bool { clusterID != nil && last > .zero || commit > .zero }
 
     private func leadsMajority(among all: [NodeStatus]) -> Bool {
         let followers = Set(all.filter { $0.leader == node && $0.term == term }.map(\.node)).intersection(members)

@@ -16,7 +16,7 @@ extension StatusTable {
 
     private var unlistedButAnswering: Set<NodeID> { unlisted.intersection(leader?.answeringVoters ?? []) }
 
-    /// The voters that don't keep up with the leader, according to the leader. One before 0.3.0 names none.
+    /// The voters that don't keep up with the leader, according to the leader.
     var silent: NodeSet { leader?.answeringVoters.map { NodeSet(voters.subtracting($0)) } ?? [] }
 
     /// The silent voters whose addresses weren't given.
@@ -57,6 +57,7 @@ extension StatusTable {
 
     private var outage: String? {
         let count = answeringCount
+        if isUnfounded { return troubleBeforeFounding }
         if 2 * count <= voters.count { return trouble(withOnly: count) }
         let hanging = voters.intersection(statuses.filter { $0.diskHangSeconds != nil }.map(\.node))
         if 2 * (count - hanging.count) <= voters.count {
@@ -66,13 +67,26 @@ extension StatusTable {
         return troubleOfJointConsensus ?? (leader == nil ? troubleWithoutLeader : nil)
     }
 
+    /// True if nodes answer, and none of them has a log or knows a leader.
+    private var isUnfounded: Bool {
+        let all = rows.compactMap(\.finding.status)
+        return !all.isEmpty && all.allSatisfy { $0.last == .zero && $0.leader == nil && $0.role != .halted }
+    }
+
+    private var troubleBeforeFounding: String {
+        let absent = NodeSet(voters.subtracting(statuses.map(\.node)))
+        let ofPresent = problems.isEmpty ? "retry in a moment" : "solve the problems above"
+        let advice = absent.isEmpty ? ofPresent : "start \(absent), or check that its address is given"
+        return "no node that answers has a log: \(healing ?? advice)"
+    }
+
     private func trouble(withOnly count: Int) -> String {
         if unnamedCount == 0, !hasFaults, let address = followerOfUnlistedLeader?.leaderAddress {
             return "only the leader knows whether a majority answers: add its address, \(address)"
         }
         if count == 0, let reason = rows.lazy.compactMap(\.finding.status?.excluded).first { return reason }
         if statuses.allSatisfy({ $0.role == .halted }) {
-            return "no node answers: start the nodes, or check their addresses"
+            return healing.map { "no node runs: \($0)" } ?? "no node answers: start the nodes, or check their addresses"
         }
         let advice = "start the others, or add their addresses; if their disks are lost, see raft-tui salvage --help"
         return "\(count) of \(voters.count) members answer: \(healing ?? advice)"
@@ -102,12 +116,9 @@ extension StatusTable {
         guard voters.isSubset(of: rows.compactMap(\.finding.status?.node)) else {
             return "there is no leader, because too few of the members that answer have a vote: start the others"
         }
-        if statuses.allSatisfy({ $0.last == .zero }) {
-            return "no cluster was founded: start the nodes with empty directories, and without --replaces"
-        }
         let share = 2 * withVote == voters.count ? "half of the" : "most"
         return "there is no leader, because \(share) members have lost their disks: "
-            + "if their volumes weren't mounted, restart them with the volumes; otherwise, see raft-tui salvage --help"
+            + "if they lack their volumes or have the wrong --data-dir, restart them with the right ones; otherwise, see raft-tui salvage --help"
     }
 
     /// A sentence that names the nodes that can be stopped now without losing the majority.
@@ -118,7 +129,7 @@ extension StatusTable {
         let following = statuses.filter { $0.isVoter && $0.leader == leader.node }
         let working = following.filter { $0.diskHangSeconds == nil }.map(\.node)
         let failing = Set(rows.compactMap(\.node)).subtracting(working)
-        // A leader before 0.3.0 doesn't say which voters answer.
+        // The nodes of a dashboard don't say which voters answer.
         let able = voters.intersection(leader.answeringVoters ?? working).subtracting(failing)
         let spare = able.count - (voters.count / 2 + 1)
         // The leader can't see whether its followers would reach each other.

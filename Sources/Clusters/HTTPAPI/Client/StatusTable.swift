@@ -48,10 +48,17 @@ package struct StatusTable: Hashable, Sendable {
         }
         let unexplained = unlistedAndSilent.subtracting(NodeSet(all.map(\.peer)))
         return all.reduce(into: []) { if !$0.contains($1.text) { $0.append($1.text) } }
+            + strayAddresses.map { "\($0) doesn't answer, and all members have other addresses: leave it out" }
             + unexplained.map { "\($0) doesn't count towards the leader's majority now: add its address to see why" }
             + ignored.subtracting(NodeSet(all.map(\.peer))).map {
                 "the leader doesn't count \($0) towards its majority: \(remedy(forIgnored: $0))"
             }
+    }
+
+    /// The silent addresses that belong to no member, such as that of a node that was removed and stopped.
+    private var strayAddresses: [String] {
+        guard NodeStatus.leader(of: statuses) != nil, members.isSubset(of: rows.compactMap(\.node)) else { return [] }
+        return rows.filter { $0.node == nil }.map(\.address.authority)
     }
 
     private func remedy(forIgnored node: NodeID) -> String {

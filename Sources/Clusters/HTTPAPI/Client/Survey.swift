@@ -29,7 +29,7 @@ package enum Survey {
 
     /// Requests the status at all `addresses`. Blocks until each has answered or timed out.
     package static func ask(_ addresses: [NodeAddress]) -> [Finding] {
-        (try? begin(addresses, within: .seconds(2)).wait()) ?? []
+        (try? begin(addresses).wait()) ?? []
     }
 
     /// Like ``ask(_:)``, without blocking a thread.
@@ -37,7 +37,9 @@ package enum Survey {
         (try? await begin(addresses, within: TimeAmount(timeout)).get()) ?? []
     }
 
-    private static func begin(_ addresses: [NodeAddress], within timeout: TimeAmount) -> EventLoopFuture<[Finding]> {
+    static func begin(_ addresses: [NodeAddress], within timeout: TimeAmount = .seconds(2)) -> EventLoopFuture<
+        [Finding]
+    > {
         let client = HTTPClient(loop: MultiThreadedEventLoopGroup.singleton.next())
         let findings = addresses.map { address in
             client.ask(HTTPRequest(target: "/status"), of: address, within: timeout).map { Survey.finding(in: $0) }

@@ -46,7 +46,7 @@ final class Route: Sendable {
         ) { try $0.compareAndSet($1) },
         Route([.GET, .HEAD], "/status", "", .none, "status", waiting(for: HTTPHandler.status)),
         Route(
-            [.GET, .HEAD], "/health", "", .none, "200 if the node can serve, or else 503",
+            [.GET, .HEAD], "/health", "", .none, "200 if the node can serve and has a vote, or else 503",
             waiting(for: HTTPHandler.health)),
         Route([.GET, .HEAD], "/metrics", "", .none, "Prometheus metrics", waiting(for: HTTPHandler.metricsText)),
         Route([.GET, .HEAD], "/events", "", .none, "event stream") { .respond(try $0.events($1)) },

@@ -18,11 +18,14 @@ extension HTTPHandler {
             let path = route.path.replacing("{key}", with: "x") + route.example
             return line(method.padded(to: 7) + path, route.help)
         }
+        let lifetime = Int(StateMachine.sessionLifetime.seconds)
+        let shortest = Int(StateMachine.shortestSessionLifetime.seconds)
         let options = [
             line("?read=" + ReadMode.allCases.map(\.rawValue).joined(separator: "|"), "consistency of a read"),
             line("?limit=100&after=x", "one page of a list"),
             line("?redirect=1", "redirect to the leader"),
-            line("Idempotency-Key: NAME", "apply a write once, however often it is retried"),
+            line("Idempotency-Key: NAME", "apply a write once, if it is retried within \(lifetime) s"),
+            line("", "above \(StateMachine.slowRateMax) named writes a second, that time falls, down to \(shortest) s"),
         ]
         let lines = ["raft-tui, node \(node.id)", ""] + routes + [""] + options
         return Response(text: lines.joined(separator: "\n") + "\n")
@@ -33,10 +36,13 @@ extension HTTPHandler {
         let (commands, undo) = (faults.map(\.command), faults.map(\.undo))
         guard let status = await node.status() else {
             let isStarting = await node.isReadingDisk()
-            let reason = isStarting ? "is still reading its disk: retry later" : "is down: start it"
+            let reason =
+                isStarting
+                ? "is still reading its disk: retry later"
+                : "is down: \(faults.isEmpty ? "start it" : "run raft-tui heal")"
             let body = NodeFaults(
                 error: "\(node.id) \(reason), or ask another", node: node.id, faults: commands, undo: undo,
-                starting: isStarting ? true : nil)
+                starting: isStarting ? true : nil, wiped: undo.contains(Command.undo.description))
             return Response(json: body, hasLines: true, status: .serviceUnavailable, headers: ["Retry-After": "1"])
         }
         let state = status.state
@@ -55,7 +61,8 @@ extension HTTPHandler {
         return Response(json: body, hasLines: true)
     }
 
-    /// Makes a linearizable read, because a node that knows a leader may still be cut off from it.
+    /// Makes a linearizable read, because a node that knows a leader may still be cut off from it. A node without a vote fails
+    /// although it can serve, so that a rollout doesn't go on to the next node.
     func health(_ request: APIRequest) async throws -> Response {
         guard let status = await node.status() else {
             let state = await node.isReadingDisk() ? "still reading its disk" : "down"
@@ -65,13 +72,19 @@ extension HTTPHandler {
             throw HTTPError.unavailable(reason)
         }
         if status.diskHangSeconds != nil { throw HTTPError.unavailable(NodeProblem.hangingDisk(of: node.id).text) }
+        guard status.isVoter else {
+            let problem = status.problems.first { $0.peer == node.id } ?? status.problems.first
+            throw HTTPError.unavailable(
+                problem?.text ?? "\(node.id) has no vote: wait until it is added and has caught up")
+        }
         guard let leader = status.state.leader else {
             throw HTTPError.unavailable(
                 "\(node.id) knows no leader" + (status.problems.first.map { "; \($0.text)" } ?? ""))
         }
         guard await node.call(.get(key: Bytes("/health".utf8), .readindex), once: nil).isAnswer else {
-            throw HTTPError.unavailable(
-                "\(node.id) can't complete a read: check its disk, and the links of the leader \(leader)")
+            let healing = await node.faults().first.map { "undo '\($0.command)' with raft-tui heal" }
+            let advice = healing ?? "check its disk, and the links of the leader \(leader)"
+            throw HTTPError.unavailable("\(node.id) can't complete a read: \(advice)")
         }
         return .done
     }

@@ -11,7 +11,7 @@ struct Transit {
 
     /// The messages in each socket. Those for a paused node can be many.
     private var messages: [ClusterState.LinkID: Deque<Numbered>] = [:]
-    private var notices: [(notice: RemovalNotice, from: NodeID, to: NodeID)] = []
+    private var notices: [(notice: PeerNotice, from: NodeID, to: NodeID)] = []
     private var requests: [(request: ClientRequest, client: String, to: NodeID)] = []
     /// The requests that wait at a node. A real requester stands for all clients of a thread.
     private var accepted: [RequestID: (client: String, from: Requester, at: NodeID)] = [:]

@@ -1,13 +1,14 @@
 import Shell
 import ArgumentParser
 import HTTPAPI
+import NIOCore
 
 /// `raft-tui heal`: undoes the faults of nodes that run as processes of their own.
 struct Heal: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Undo all faults of nodes that run as processes of their own.",
         discussion: """
-            Faults that were made in raft-tui watch last until they are undone. Exit status: 0 if none is left at the nodes \
+            Faults that were made in raft-tui watch last until they are undone. A wiped node gets its disk back. Exit status: 0 if none is left at the nodes \
             that answer, 1 if a node refuses, 64 usage.
             """)
 
@@ -19,12 +20,11 @@ struct Heal: ParsableCommand {
     func run() throws {
         let token = try SecretFile(secretFile, isForNodes: false).token
         let addresses = try nodes.list
-        let found = zip(addresses, Survey.ask(addresses)).map { (address: $0, finding: $1) }
-        guard found.contains(where: { $0.finding.faults != nil }) else {
+        guard Survey.ask(addresses).contains(where: { $0.faults != nil }) else {
             throw Failure("no node answers: start the nodes, or check their addresses")
         }
-        let steps = Healing.heal(found, token: token)
-        Console.print(steps.map { $0.refusal ?? "healed: \($0.command)" })
+        let steps = try Healing.heal(addresses, token: token).wait()
+        Console.print(steps.map(\.report))
         if steps.contains(where: { $0.refusal != nil }) { throw ExitCode(1) }
     }
 }

@@ -19,8 +19,8 @@ struct NodeProcess: ParsableCommand {
         commandName: "node",
         abstract: "Run one node in this process, and serve its store over HTTP.",
         discussion: """
-            The other nodes are processes like this one, here or on other machines. Start all with the same members. The \
-            log goes to standard error. SIGTERM and SIGINT stop the node, and a leader hands over first; SIGKILL loses no acknowledged write. \
+            The other nodes are processes like this one, here or on other machines. Start all with the same members: a \
+            new cluster begins once all have started. The log goes to standard error. SIGTERM and SIGINT stop the node, and a leader hands over first; SIGKILL loses no acknowledged write. \
             Exit status: 0 after SIGTERM or SIGINT, 1 if the disk fails later, 2 if it can't start, 64 usage.
             """)
 
@@ -61,7 +61,7 @@ struct NodeProcess: ParsableCommand {
     @Option(help: "Take a snapshot after this many log entries; 0 for none.")
     var snapshotEvery = 100_000
 
-    @Flag(help: "Replace a node whose disk is lost. It votes after it was removed and added again.")
+    @Flag(help: "Never found a new cluster, even if all other nodes are empty, too.")
     var replaces = false
 
     @Flag(help: "Allow rule NAME off, for teaching. Acknowledged writes can then be lost.")

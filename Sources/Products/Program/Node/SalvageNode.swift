@@ -56,7 +56,7 @@ struct SalvageNode: ParsableCommand {
     }
 
     private static let joining =
-        "add --replaces to its command line, move its directory away, start it, and type add N in raft-tui watch --secret-file FILE ADDRESSES."
+        "move its directory away, start it, and type add N in raft-tui watch --secret-file FILE ADDRESSES."
 
     private static func consequences(of salvage: Salvage) -> [String] {
         let node = salvage.identity.node

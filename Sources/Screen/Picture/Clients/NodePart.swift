@@ -79,7 +79,7 @@ extension Absence.Reason {
     fileprivate var isOfLinks: Bool {
         switch self {
         case .cutOff, .partlyCutOff, .oneWay: true
-        case .down, .paused, .halted, .unreachable, .disk, .lostDisk, .otherDisk, .foreignDisk: false
+        case .down, .paused, .halted, .unreachable, .disk, .lostDisk, .otherDisk, .emptyDisk, .foreignDisk: false
         }
     }
 }

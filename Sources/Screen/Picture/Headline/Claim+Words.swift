@@ -177,6 +177,7 @@ extension Absence.Reason {
                 "\(clause) (\(restart), or \(lastResort))", "\(clause) (\(restart))",
                 nodes.doing("needs its right disk", "need their right disks"),
             ]
+        case .emptyDisk: return ["\(are) empty (see raft-tui status)", "\(are) empty", "\(nodes) empty"]
         case .foreignDisk:
             let clause = nodes.doing("has the disk", "have disks") + " of another cluster"
             return ["\(clause) (see raft-tui status)", clause, "\(nodes) of another cluster"]

@@ -12,7 +12,7 @@ set -euo pipefail
 program=${1:-.build/release/raft-tui}
 known_seeds="commitOnlyOwnTerm=66 readIndexNeedsMajority=55 leaseExpires=56 keepMatchingSuffix=67
     jointNeedsBothMajorities=42 oneChangeAtATime=40 configurationAfterOwnCommit=276 rememberIdentity=62 refuseEarlierTerm=49
-    forgotten-vote=8 no-first-members=11"
+    forgotten-vote=8"
 kept_seeds=1...$([ -n "${THOROUGH:-}" ] && echo 600 || echo 100)
 status=0
 trace=$(mktemp)
@@ -46,8 +46,8 @@ rules=$("$program" rules | cut -d ' ' -f 1)
 for rule in $rules; do row "$rule" --without "$rule"; done
 for fault in lying-sync forgotten-vote; do row "$fault" --sabotage "$fault"; done
 # These need only the accident at the end of a seed.
-for fault in no-founding unmarked-sectors restored-copy lost-notices no-first-members kept-founding \
-    ignored-replaces forgotten-halt unnoticed-empty-disk; do
+for fault in no-founding unmarked-sectors restored-copy lost-notices kept-founding \
+    forgotten-halt unawaited-founders counted-empty-disk; do
     row "$fault" --sabotage "$fault" --duration 1s
 done
 cat <&3

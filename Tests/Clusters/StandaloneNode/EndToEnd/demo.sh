@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/../../../.."
 
-run=.run
+run=${RUN:-.run}
 bold='' plain=''
 if [ -t 1 ]; then bold=$'\033[1m' plain=$'\033[0m'; fi
 say() { printf '\n%s%s%s\n' "$bold" "$*" "$plain"; }

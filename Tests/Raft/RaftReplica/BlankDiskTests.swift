@@ -1,27 +1,35 @@
 import RaftCore
+import RaftEvents
 import RaftStorage
 import Testing
 
 @testable import RaftReplica
 
-/// A standalone n1 that starts with an empty disk.
-struct LostLogTests {
-    private static let voteRequest = Message.Body.voteRequest(
-        VoteRequest(poll: .vote, last: LogPosition(term: Term(1), index: LogIndex(1)), ignoresLeader: false))
+/// A standalone n1 that starts with an empty disk, beside a cluster that exists.
+struct BlankDiskTests {
     private let peers = [Configuration.Member(id: n2), Configuration.Member(id: n3)]
 
     @Test(
-        "a node that hears of its old log answers nothing until a new incarnation is on disk",
-        arguments: [voteRequest, .entries([]), .entries([2])])
-    func noticed(body: Message.Body) {
+        "a blank disk gives no vote, even to a candidate that has never heard of it", arguments: [Poll.vote, .preVote])
+    func noVote(poll: Poll) {
         var driver = Driver.standalone()
-        let turns = driver.receive(body, knowing: [.init(id: n1)]) + driver.receive(body, from: n3, knowing: peers)
+        let request = VoteRequest(
+            poll: poll, last: LogPosition(term: Term(1), index: LogIndex(1)), ignoresLeader: false)
+        let turns = driver.receive(.voteRequest(request), knowing: peers)
+        #expect(turns.allSatisfy { $0.messages.isEmpty && !$0.hasWrites })
+        #expect(driver.replica.memory.standing == .nonVoter)
+    }
+
+    @Test("a blank disk answers a leader only when a new incarnation is on it", arguments: [[], [2]] as [[UInt64]])
+    func joining(terms: [UInt64]) {
+        var driver = Driver.standalone()
+        let turns = driver.receive(.entries(terms), knowing: peers) + driver.receive(.entries(terms), knowing: peers)
         #expect(turns.allSatisfy { $0.messages.isEmpty && $0.writes.isEmpty })
         #expect(turns.first?.identity?.incarnation == Incarnation(2))
         driver.writeAll()
-        driver.receive(body, knowing: [.init(id: n1)])
+        driver.receive(.entries(terms), knowing: peers)
         #expect(driver.happen(.written).flatMap(\.messages).first?.message.incarnation == Incarnation(2))
-        #expect(driver.replica.memory.standing == .nonVoter && driver.replica.memory.node?.raft.votedFor == nil)
+        #expect(driver.replica.memory.standing == .nonVoter)
     }
 
     @Test("the new incarnation is above the lost one, and at least the spare one", arguments: [(9, 5, 10), (1, 5, 5)])
@@ -33,16 +41,9 @@ struct LostLogTests {
         #expect(driver.replica.memory.node?.raft.incarnation == Incarnation(UInt32(expected)))
     }
 
-    @Test("a first member that starts late votes")
-    func lateMember() {
-        var driver = Driver.standalone()
-        driver.receive(Self.voteRequest, knowing: peers)
-        #expect(driver.replica.memory.node?.raft.votedFor == n2)
-    }
-
     @Test("a node stores its leader's list with its first entry, and lists itself only when that entry is on disk")
     func learning() {
-        var driver = Driver.standalone()
+        var driver = Driver.joining()
         driver.receive(.entries([]), knowing: peers)
         driver.writeAll()
         #expect(driver.receive(.entries([2]), knowing: peers).first?.identity?.knownLogs.owners == peers)
@@ -53,11 +54,12 @@ struct LostLogTests {
         #expect(stamp(driver.happen(.written)) == [n1, n2, n3])
     }
 
-    @Test("a leader of an earlier version is remembered once it has committed an entry", arguments: [0, 1] as [UInt64])
-    func olderLeader(commit: UInt64) {
-        var driver = Driver.standalone()
-        driver.receive(.entries([2], commit: commit))
-        driver.writeAll()
-        #expect(driver.replica.knowsLog(of: n2) == (commit == 1))
+    @Test("a wiped node doesn't start empty when its disk can't be brought back")
+    func failedUndo() {
+        var driver = Driver.standalone(terms: [1])
+        driver.happen(.intervention(.stop(.wipe)))
+        driver.happen(.diskOperationEnded(failure: nil), .intervention(.unwipe), .intervention(.start))
+        driver.happen(.diskOperationEnded(failure: "the disk is missing"))
+        #expect(driver.replica.isSettled && driver.replica.faults[n1].isWiped)
     }
 }
