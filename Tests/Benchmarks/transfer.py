@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
-"""How a node that starts empty gets a large store, and what the others notice of it.
+"""How a node that is far behind gets a large store, and what the others notice of it.
 
 usage: transfer.py [--keys N --value BYTES] [--rate WRITES-A-SECOND] [--snapshot-every N] [--kill]
 
 Two of three nodes (`raft-tui node`, each a process) have the store on their disks and take small writes at a steady rate.
-Then the third starts with an empty disk. Prints how long it takes until it answers a read by its own store, whether the
+Then the third starts with one entry. Prints how long it takes until it answers a read by its own store, whether the
 leader stayed, the writes' 99th percentile before and meanwhile, and what the leader's memory grew by. With --kill the
 other follower is killed during the transfer: writes wait until the new node has caught up, and then go on.
 Without --keys both stores of 300 MB are measured, each with and without --kill.

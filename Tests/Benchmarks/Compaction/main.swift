@@ -210,10 +210,12 @@ if CommandLine.arguments.count == 5, isChosen("store"), let keys = Int(CommandLi
     }
     let last = LogPosition(term: Term(1), index: LogIndex(UInt64(keys)))
     let metadata = SnapshotMetadata(last: last, configuration: Configuration(count: 3))
+    let cluster = Server.number(ofCluster: Server.defaultCluster)
+    // With an empty disk, the third node would have no vote.
+    try fill(NodeID(3), of: cluster, in: CommandLine.arguments[2], count: 1)
     for node in [1, 2] {
         let identity = Identity(
-            cluster: Server.number(ofCluster: Server.defaultCluster), node: NodeID(node), incarnation: .first,
-            configuration: Configuration(count: 3))
+            cluster: cluster, node: NodeID(node), incarnation: .first, configuration: Configuration(count: 3))
         let path = "\(CommandLine.arguments[2])/n\(node)"
         var (_, log, _) = try identity.open(try DirectoryDisk(path: path))
         let (image, _) = try write(machine, metadata, to: &log.disk, as: "snapshot.whole")

@@ -33,7 +33,9 @@ struct TransferTests {
                     sleep 0.02
                 done
             }
-            program=$0; start 1; start 2
+            program=$0; start 1; start 2; start 3
+            until_so "ask 3 GET /health | grep -q '^HTTP/1.1 200'"
+            { kill -9 ${pids[3]}; wait ${pids[3]}; } 2> errors
             value=$(head -c 900000 /dev/zero | tr '\\0' v)
             for n in {1..50}; do until_so 'put k$n "$n$value"'; done
             for n in 1 2; do
@@ -51,13 +53,13 @@ struct TransferTests {
 
     private let values = "1vvvvvvv\n20vvvvvv\n49vvvvvv\n"
 
-    @Test("a new node receives a store of 45 MB, even if it is killed during the transfer")
+    @Test("a late node receives a store of 45 MB, even if it is killed during the transfer")
     func followerDies() throws {
         let output = try play("kill -9 ${pids[3]}; wait ${pids[3]}; start 3")
         #expect(output == values, "\(output)")
     }
 
-    @Test("a new node receives a store of 45 MB, even if the leader is killed and the next one has another file")
+    @Test("a late node receives a store of 45 MB, even if the leader is killed and the next one has another file")
     func leaderDies() throws {
         let output = try play(
             "cmp -s n1/snapshot n2/snapshot && echo same; until_so find_leader; kill -9 ${pids[$leader]}")
