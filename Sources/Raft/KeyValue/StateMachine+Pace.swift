@@ -1,3 +1,4 @@
+import HashTreeCollections
 import RaftCore
 
 // A leader's choices about sessions. They aren't replicated, so leaders of different versions may choose differently.

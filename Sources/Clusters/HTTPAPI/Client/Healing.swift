@@ -33,6 +33,11 @@ package enum Healing {
         heal(addresses, after: [], token, HTTPClient(loop: MultiThreadedEventLoopGroup.singleton.next()))
     }
 
+    /// Like ``heal(_:token:)``, but blocks until the end.
+    package static func healAndWait(_ addresses: [NodeAddress], token: String) throws -> [Step] {
+        try heal(addresses, token: token).wait()
+    }
+
     private static func heal(
         _ addresses: [NodeAddress], after done: [Step], _ token: String, _ client: HTTPClient
     ) -> EventLoopFuture<[Step]> {

@@ -1,7 +1,6 @@
 import Shell
 import ArgumentParser
 import HTTPAPI
-import NIOCore
 
 /// `raft-tui heal`: undoes the faults of nodes that run as processes of their own.
 struct Heal: ParsableCommand {
@@ -23,7 +22,7 @@ struct Heal: ParsableCommand {
         guard Survey.ask(addresses).contains(where: { $0.faults != nil }) else {
             throw Failure("no node answers: start the nodes, or check their addresses")
         }
-        let steps = try Healing.heal(addresses, token: token).wait()
+        let steps = try Healing.healAndWait(addresses, token: token)
         Console.print(steps.map(\.report))
         if steps.contains(where: { $0.refusal != nil }) { throw ExitCode(1) }
     }
