@@ -61,10 +61,7 @@ extension Operator {
         case 0:
             diary.append("crash \(node)")
             order(.stop(.power), on: index)
-        case 1:
-            side = side.isEmpty ? someNodes() : []
-            diary.append(side.isEmpty ? "heal" : "cut off \(side)")
-            connect()
+        case 1: cutOffOrHeal(someNodes())
         case 2...5 where isClusterKnown(without: index):
             order(.stop(.power), on: index)
             let place = pick(directories[index].count + 1)

@@ -4,7 +4,7 @@ import RaftReplica
 
 extension Operator {
     /// Empties a follower's disk at the worst moment: the last write needed it for its majority. The supervisor starts it
-    /// without `--replaces`. Later it meets only the nodes that lack the write, so its vote would lose that write.
+    /// again. Later it meets only the nodes that lack the write, so its vote would lose that write.
     mutating func loseDisk() throws(Verdict) {
         guard let leader = servingLeader, let raft = world.servers[leader].replica.memory.node?.raft else { return }
         let followers = raft.configuration.voters.without(raft.id)
@@ -38,7 +38,7 @@ extension Operator {
         beginCatchingUp([index])
     }
 
-    /// Makes the leader the only member, and adds the others again with empty disks, but without `--replaces`. The leader
+    /// Makes the leader the only member, and adds the others again with empty disks. The leader
     /// is cut off while their logs have only the old entries in which they were voters.
     mutating func rejoinEmpty() throws(Verdict) {
         guard let leader = servingLeader else { return }

@@ -46,13 +46,13 @@ extension Operator {
             case 0: mountEmptyDisk(on: index)
             case 1, 2: try removeAndAdd(index)
             case 3: causeElection()
-            case 4: cutOffOrHeal(pick(lists.count))
+            case 4: cutOffOrHeal([NodeID(pick(lists.count) + 1)])
             default: mountEarlierDisk(on: index)
             }
         }
         if random.chance(0.7) { mountEarlierDisk(on: indices[0]) }
         world.stragglers = 0
-        if !side.isEmpty { cutOffOrHeal(0) }
+        if !side.isEmpty { cutOffOrHeal([]) }
         try wait(World.stragglerDelays.upperBound)
     }
 
@@ -155,12 +155,6 @@ extension Operator {
         guard let leader = servingLeader else { return }
         diary.append("restart the leader \(world.servers[leader].id)")
         restart(leader, with: lists[leader])
-    }
-
-    private mutating func cutOffOrHeal(_ index: Int) {
-        side = side.isEmpty ? [world.servers[index].id] : []
-        diary.append(side.isEmpty ? "heal" : "cut off \(side)")
-        connect()
     }
 
     mutating func removeAndAdd(_ index: Int) throws(Verdict) {

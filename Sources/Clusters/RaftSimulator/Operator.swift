@@ -91,11 +91,15 @@ struct Operator {
         case 8, 9: try loseDisk()
         case 10: try rejoinEmpty()
         case 11: emptyDisk(of: index)
-        default:
-            side = side.isEmpty ? NodeSet((leaders.prefix(1) + [index]).map { world.servers[$0].id }) : []
-            diary.append(side.isEmpty ? "heal" : "cut off \(side)")
-            connect()
+        default: cutOffOrHeal(NodeSet((leaders.prefix(1) + [index]).map { world.servers[$0].id }))
         }
+    }
+
+    /// Heals the partition if there is one, and otherwise cuts these nodes off.
+    mutating func cutOffOrHeal(_ nodes: NodeSet) {
+        side = side.isEmpty ? nodes : []
+        diary.append(side.isEmpty ? "heal" : "cut off \(side)")
+        connect()
     }
 
     mutating func pick(_ count: Int) -> Int { Int(random.below(UInt64(count))) }
@@ -214,7 +218,7 @@ struct Operator {
     /// Follows ``Violation/diskAdvice``.
     private mutating func replaceDisk(of index: Int) throws(Verdict) {
         diary.append("replace the disk of \(world.servers[index].id)")
-        // The manual of 0.8.0 asks for this option.
+        // The repair must work with and without this option.
         if random.chance(0.3) { replacements.insert(world.servers[index].id) }
         order(.stop(.wipe), on: index)
         try supervise(index, chance: 0.3)

@@ -87,8 +87,7 @@ extension Event {
         case .link(let link): link.from == node
         case .printed(let printed): printed.node == nil || printed.node == node
         case .began, .clock, .stepped, .settings, .load, .called, .attempted, .returned, .foreignWrite, .command,
-            .violation,
-            .dropped:
+            .violation, .dropped:
             true
         }
     }

@@ -2,7 +2,7 @@ import RaftCore
 
 /// The way of a standalone node from an empty disk into a cluster.
 ///
-/// An empty disk may stand in for one that has voted or acknowledged entries (thesis §3.8), so it has no vote by itself.
+/// An empty disk may replace one that has voted or acknowledged entries (thesis §3.8), so it has no vote by itself.
 /// All first members together give their disks a vote, in three rounds of ``RollCall``:
 ///
 /// 1. Each reports a random ticket, if it has no log and is in term 0.

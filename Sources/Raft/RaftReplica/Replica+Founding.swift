@@ -14,7 +14,10 @@ extension Replica {
         let isInTermZero = opened.recovered.hardState.term == .zero
         if isStandalone, opened.recovered.hasNoEntries, found.loss == nil, !isMarked || isInTermZero {
             if !isMarked { (found.configuration, found.isAdopted) = (identity.configuration, false) }
-            let mayFound = isInTermZero && found.incarnation == .first && (isMarked || identity.incarnation == .first)
+            let isUnused = isInTermZero && found.incarnation == .first
+            // `--replaces` and a wipe both ask for a later incarnation.
+            let isReplacement = !isMarked && identity.incarnation != .first
+            let mayFound = isUnused && !isReplacement
             memory.founding = Founding(
                 id, among: found.configuration.voters, ticket: mayFound ? random.next() : nil, settings.timing, at: now)
         }

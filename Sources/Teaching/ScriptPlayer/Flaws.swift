@@ -1,4 +1,4 @@
-/// What has gone wrong in a script without ending it.
+/// Counts a script's errors that don't stop the script.
 struct Flaws {
     var refusals: Int = 0
     var warnings: Int = 0

@@ -4,7 +4,6 @@ import ClusterControl
 import HTTP
 import HTTPAPI
 import KeyValue
-import NIOCore
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -88,8 +87,8 @@ struct WatchTests {
             ])
         let lines = StatusTable(faulty).lines
         #expect(lines[1].contains("pause 1") && lines[3].hasPrefix("n3") && lines[3].contains("kill 3"))
-        #expect(try await Healing.heal(faulty.map(\.address), token: "wrong").get().allSatisfy { $0.refusal != nil })
-        #expect(try await Healing.heal(faulty.map(\.address), token: Self.token).get().allSatisfy { $0.refusal == nil })
+        #expect(try await Healing.steps(faulty, token: "wrong").allSatisfy { $0.refusal != nil })
+        #expect(try await Healing.steps(faulty, token: Self.token).allSatisfy { $0.refusal == nil })
         while await services.found().contains(where: { $0.finding.faults?.faults != [] }) { await Task.yield() }
         #expect(await !StatusTable(services.found()).lines[0].contains("faults"))
         for service in services { await service.stop() }

@@ -24,34 +24,34 @@ package enum Healing {
         let address: NodeAddress
         /// True if the node may be wiped. Only `undo` brings its disk back then.
         let needsUndo: Bool
+
+        var sent: FaultLine { needsUndo ? FaultLine(node: line.node, text: Healing.undo) : line }
     }
+
+    package typealias Findings = [(address: NodeAddress, finding: Survey.Finding)]
 
     private static let undo = Command.undo.description
 
     /// Sends each node the commands that undo its faults, until none is left that wasn't tried.
-    package static func heal(_ addresses: [NodeAddress], token: String) -> EventLoopFuture<[Step]> {
-        heal(addresses, after: [], token, HTTPClient(loop: MultiThreadedEventLoopGroup.singleton.next()))
+    ///
+    /// - Parameter found: The nodes' addresses and status.
+    package static func heal(_ found: Findings, token: String) throws -> [Step] { try begin(found, token).wait() }
+
+    /// Like ``heal(_:token:)``, without blocking a thread.
+    package static func steps(_ found: Findings, token: String) async throws -> [Step] {
+        try await begin(found, token).get()
     }
 
-    /// Like ``heal(_:token:)``, but blocks until the end.
-    package static func healAndWait(_ addresses: [NodeAddress], token: String) throws -> [Step] {
-        try heal(addresses, token: token).wait()
-    }
-
-    private static func heal(
-        _ addresses: [NodeAddress], after done: [Step], _ token: String, _ client: HTTPClient
-    ) -> EventLoopFuture<[Step]> {
-        Survey.begin(addresses).hop(to: client.loop).flatMap { findings in
-            let all = zip(addresses, findings).flatMap { repairs(at: $0, for: $1) }
-            let steps = next(of: all, after: done).map { repair in
-                let sent = repair.needsUndo ? FaultLine(node: repair.line.node, text: undo) : repair.line
-                return client.send(sent, to: repair.address, token: token, awaitsEffect: true)
-                    .map { [line = repair.line] in Step(line: line, refusal: $0) }
-            }
-            guard !steps.isEmpty else { return client.loop.makeSucceededFuture(done) }
-            return EventLoopFuture.whenAllSucceed(steps, on: client.loop).flatMap {
-                heal(addresses, after: done + $0, token, client)
-            }
+    private static func begin(_ found: Findings, _ token: String, after done: [Step] = []) -> EventLoopFuture<[Step]> {
+        let client = HTTPClient(loop: MultiThreadedEventLoopGroup.singleton.next())
+        let answers = next(of: found.flatMap(repairs), after: done).map { repair in
+            client.send(repair.sent, to: repair.address, token: token, awaitsEffect: true)
+                .map { Step(line: repair.line, refusal: $0) }
+        }
+        guard !answers.isEmpty else { return client.loop.makeSucceededFuture(done) }
+        let addresses = found.map(\.address)
+        return EventLoopFuture.whenAllSucceed(answers, on: client.loop).flatMap { steps in
+            Survey.begin(addresses).flatMap { begin(zip(addresses, $0).map { ($0, $1) }, token, after: done + steps) }
         }
     }
 

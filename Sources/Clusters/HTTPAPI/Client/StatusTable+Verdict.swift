@@ -70,7 +70,7 @@ extension StatusTable {
     /// True if nodes answer, and none of them has a log or knows a leader.
     private var isUnfounded: Bool {
         let all = rows.compactMap(\.finding.status)
-        return !all.isEmpty && all.allSatisfy { $0.last == .zero && $0.leader == nil && $0.role != .halted }
+        return !all.isEmpty && all.allSatisfy(\.waitsForCluster)
     }
 
     private var troubleBeforeFounding: String {
@@ -143,4 +143,8 @@ extension StatusTable {
         return (others.isEmpty ? "no node" : "only \(others)")
             + " can be stopped now: the majority needs \(NodeSet(able))"
     }
+}
+
+extension NodeStatus {
+    fileprivate var waitsForCluster: Bool { last == .zero && leader == nil && role != .halted }
 }

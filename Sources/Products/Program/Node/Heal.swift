@@ -19,10 +19,11 @@ struct Heal: ParsableCommand {
     func run() throws {
         let token = try SecretFile(secretFile, isForNodes: false).token
         let addresses = try nodes.list
-        guard Survey.ask(addresses).contains(where: { $0.faults != nil }) else {
+        let found = zip(addresses, Survey.ask(addresses)).map { (address: $0, finding: $1) }
+        guard found.contains(where: { $0.finding.faults != nil }) else {
             throw Failure("no node answers: start the nodes, or check their addresses")
         }
-        let steps = try Healing.healAndWait(addresses, token: token)
+        let steps = try Healing.heal(found, token: token)
         Console.print(steps.map(\.report))
         if steps.contains(where: { $0.refusal != nil }) { throw ExitCode(1) }
     }

@@ -6,7 +6,7 @@ import RaftEvents
 // The answers to the first press of a key that destroys something. A second press confirms it.
 
 extension Moment {
-    /// True in `watch`, whose nodes may hold somebody's data.
+    /// True in `watch`, where the nodes are servers that may store real data.
     private var isOnServers: Bool { clusterState.kind == .watched && !activity.isTrace }
 
     /// People press `w` in order to write.
