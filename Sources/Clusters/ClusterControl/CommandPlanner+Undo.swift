@@ -22,6 +22,8 @@ extension CommandPlanner {
         case resume(NodeID)
         case links([LinkUndo])
         case disk(NodeID)
+
+        func restoresDisk(of node: NodeID) -> Bool { if case .unwipe(node, _) = self { true } else { false } }
     }
 
     /// A change of a link, and its inverse. Undoing a cut, for example, leaves the link's latency as it is.
@@ -70,6 +72,12 @@ extension CommandPlanner {
         if undoable.count > CommandPlanner.undoableMax { undoable = reachable.suffix(CommandPlanner.undoableMax) }
     }
 
+    /// Remembers a wipe that another viewer has ordered. The node's process knows whether to restart the node.
+    mutating func rememberWipe(of node: NodeID) {
+        guard !undoable.flatMap({ $0.undos }).contains(where: { $0.restoresDisk(of: node) }) else { return }
+        undoable.append(Fault(undos: [.unwipe(node, revives: false)], text: "\(Command.nodes(.wipe, [.node(node)]))"))
+    }
+
     /// The faults that repeated undos would revert. Some of them aren't present: undoing a partition, for example, restores
     /// the cuts that it has healed.
     private var reachable: [Fault] {
@@ -88,6 +96,10 @@ extension CommandPlanner {
             range != untouchedLatency && range != restoredLatency
         default: false
         }
+    }
+
+    mutating func forgetWipe(of node: NodeID) {
+        for index in undoable.indices { undoable[index].undos.removeAll { $0.restoresDisk(of: node) } }
     }
 
     /// Notes that a node starts. A wiped disk can't be restored any more, and a later stop is another fault.

@@ -10,6 +10,9 @@ extension CommandPlanner {
         switch kind {
         case .began(let began): adopt(began.settings)
         case .settings(let changed): adopt(changed)
+        case .node(let node, _, .stopped(let stopped)) where stopped.how == .wipe: rememberWipe(of: node)
+        // Another viewer may have ended the wipe. A later stop is then a different fault.
+        case .node(let node, _, .started), .node(let node, _, .unwiped): forgetWipe(of: node)
         default: break
         }
     }

@@ -9,10 +9,18 @@ import RealNode
 extension NodeHost {
     func voteProblems(_ raft: Raft) -> [NodeProblem] {
         guard replica.exclusion == nil else { return [] }
-        guard let founding = replica.memory.founding else {
-            return (problemOfDisk(raft).map { [$0] } ?? []) + emptyVoters(raft)
+        let founding = replica.memory.founding
+        let own = founding == nil ? problemOfDisk(raft) : founding?.obstacle.flatMap(problem)
+        let wipe = own?.peer == id ? earlierWipe : nil
+        return [own, wipe].compactMap { $0 } + emptyVoters(raft)
+    }
+
+    private var earlierWipe: NodeProblem? {
+        wipedDiskPath.map {
+            NodeProblem(
+                with: id,
+                "\(id) was once wiped: if it has had no vote since, stop it, and replace its directory with \($0)")
         }
-        return founding.obstacle.flatMap(problem).map { [$0] } ?? []
     }
 
     private func problem(with obstacle: Founding.Obstacle) -> NodeProblem? {

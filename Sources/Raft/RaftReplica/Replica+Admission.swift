@@ -51,7 +51,8 @@ extension Replica {
             memory.hasMetStrangers = true
             emit(.ignores(message.from))
         }
-        guard message.clusterID.isBound, message.body.isFromLeader else { return }
+        // A node without a log has no keys that it could serve for the wrong cluster.
+        guard message.clusterID.isBound, message.body.isFromLeader, raft.log.last != .zero else { return }
         let (own, other) = (statedMembers, message.firstMembers)
         let outranks =
             message.clusterID.number == clusterID.number

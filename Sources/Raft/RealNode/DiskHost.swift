@@ -59,6 +59,8 @@ final class DiskHost {
         return (OpenedDisk(identity: found, recovered: recovered, machine: machine), openings)
     }
 
+    var lastWipedPath: String? { directory.lastBackupPath }
+
     /// Creates the disk of a node that hasn't started yet. The disk contains `write`.
     func prepare(_ identity: Identity, _ write: Write) throws(StorageError) {
         var (_, log, _) = try identity.open(try DirectoryDisk(path: directory.path))

@@ -37,6 +37,9 @@ struct NodeDirectory: Sendable {
     /// The number of the directory that was wiped last; 0 if there is none.
     var lastBackup: Int { backups.max() ?? 0 }
 
+    /// The path of the directory that was wiped last; `nil` if there is none.
+    var lastBackupPath: String? { backups.max().map(backup) }
+
     /// The numbers of all backups. They have gaps if the user has deleted some.
     private var backups: [Int] {
         let (place, prefix) = (URL(filePath: path), URL(filePath: path).lastPathComponent + ".wiped-")

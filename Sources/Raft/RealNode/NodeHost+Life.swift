@@ -35,10 +35,11 @@ extension NodeHost {
             secret: secret, delegate: self)
         let parts = NIOLoopBound((host: self, endpoint: endpoint), eventLoop: loop)
         let mayBeLost = replica.isStandalone
-        return disk.submit(on: loop) { try $0.open(identity, mayBeLost: mayBeLost) }
-            .flatMap { opened in
+        return disk.submit(on: loop) { (try $0.open(identity, mayBeLost: mayBeLost), $0.lastWipedPath) }
+            .flatMap { opened, wipedPath in
                 parts.value.host.listen(with: parts.value.endpoint).map { port in
                     let (host, endpoint) = parts.value
+                    host.wipedDiskPath = wipedPath
                     host.begin(opened.contents, Resources(endpoint: endpoint, opening: opened.opening), port: port)
                 }
             }

@@ -69,6 +69,24 @@ struct WatchTests {
         for service in services { await service.stop() }
     }
 
+    @Test("a watcher that comes later sees a wipe, and can undo it")
+    func earlierWipe() async throws {
+        let trio = try Trio()
+        let services = try await Service.all(of: trio, token: Self.token)
+        let first = try await Watcher(services, token: Self.token)
+        try await first.wait { $0.nodes.allSatisfy { $0.commit > .zero } }
+        try first.perform("wipe 2")
+        try await first.wait { $0[NodeID(2)]?.isWiped == true }
+        first.close()
+        let second = try await Watcher(services, token: Self.token)
+        try await second.wait { $0[NodeID(2)]?.isWiped == true }
+        try second.perform("undo")
+        try await second.wait { $0[NodeID(2)]?.isRunning == true }
+        #expect(second.clusterState[NodeID(2)]?.incarnation == .first)
+        second.close()
+        for service in services { await service.stop() }
+    }
+
     @Test("faults last until they are undone, and each node's status lists its own")
     func healing() async throws {
         let trio = try Trio()

@@ -56,6 +56,7 @@ struct OperatorTests {
         try nodes.wait(forStatusOf: 3, toContain: "n3 runs, but isn't a member")
         try nodes.set("y", "1", at: 1)
         #expect(try awaitDiagnosis("n2 runs, but isn't a member") == 0)
+        #expect(try nodes.status("--strict").errors.contains("not in order: n2, n3\n"))
         let health = nodes.ask(3, "GET /health")
         #expect(health.status == 503 && health.body.contains("type add 3"))
         try nodes.order("add 2 3")
@@ -270,6 +271,26 @@ struct OperatorTests {
         try nodes.wait("a healthy cluster") { try passes("--strict") }
         nodes.kill(3)
         try nodes.wait("a cluster that serves without n3") { try !passes("--strict") && passes() }
+    }
+
+    @Test("health names a cut link of a waiting node, and the pause of a member", .long)
+    func faultsAsCauses() throws {
+        try nodes.start(1)
+        #expect(nodes.ask(1, "POST /fault", "cut 1-3").status == 200)
+        #expect(nodes.ask(1, "GET /health").body.contains("its links are cut"))
+        #expect(nodes.ask(1, "POST /fault", "undo").status == 200)
+        try nodes.start(2, 3)
+        try nodes.waitUntilWell()
+        #expect(nodes.ask(2, "POST /fault", "pause 2").status == 200)
+        #expect(nodes.ask(2, "GET /health").body.contains("undo 'pause 2' with raft-tui heal"))
+    }
+
+    @Test("a paused node can't be added, and the remedy is to resume it")
+    func addingPaused() throws {
+        let lines = "wait leader\nsleep 1s\nremove 3\nsleep 1s\npause 3\nadd 3\n"
+        try lines.write(toFile: nodes.path("script.raft"), atomically: false, encoding: .utf8)
+        let ending = try Program.run(["run", "--simulated", "--nodes", "3", nodes.path("script.raft")], status: nil)
+        #expect(ending.output.contains("n3 is paused, so it can't receive the log: run resume 3"), "\(ending)")
     }
 
     @Test("status names an HTTP port in --peers")

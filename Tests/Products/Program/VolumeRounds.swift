@@ -124,6 +124,13 @@ struct VolumeRounds {
         try nodes.waitUntilWell()
     }
 
+    /// A node of 0.8.0 reports its wipe as a kill.
+    private func wipeAndHeal(_ node: Int, of nodes: NodeProcesses) throws {
+        #expect(nodes.ask(node, "POST /fault", "wipe \(node)").status == 200)
+        try Program.run(["heal", nodes.addresses, "--secret-file", nodes.path("secret")])
+        try nodes.waitUntilWell()
+    }
+
     private func play(_ round: UInt64, on nodes: NodeProcesses, _ clients: AuditedClients) throws {
         var random = Generator(seed: round, stream: UInt64(nodes.all.count))
         func awaitCalls() throws {
@@ -136,6 +143,7 @@ struct VolumeRounds {
         }
         try awaitCalls()
         try restart(nodes.all.filter { _ in random.chance(0.3) })
+        try wipeAndHeal(nodes.all.upperBound, of: nodes)
         let node = Int(random.below(UInt64(nodes.all.count))) + 1
         let (volume, empty) = ("volume-\(round)", "empty-\(round)")
         try nodes.swapDisk(of: node, shelving: volume)

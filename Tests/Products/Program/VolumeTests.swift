@@ -107,6 +107,46 @@ struct VolumeTests {
         try nodes.waitUntilWell()
     }
 
+    @Test("a wiped node that has started again names its old directory, and moving that back works")
+    func wipedAndStarted() throws {
+        try nodes.found()
+        try nodes.set("x", "precious", at: 3)
+        for command in ["wipe 3", "revive 3"] { #expect(nodes.ask(3, "POST /fault", command).status == 200) }
+        try nodes.wait(forStatusOf: 3, toContain: "n3.wiped-1")
+        try nodes.swapDisk(of: 3, shelving: "empty", mounting: "n3.wiped-1")
+        try nodes.start(3)
+        try nodes.waitUntilWell()
+    }
+
+    @Test("status points to heal if all nodes are wiped, and heal accepts a disk that was moved back by hand")
+    func allWiped() throws {
+        try nodes.found()
+        try nodes.set("x", "precious", at: 1)
+        for node in nodes.all { #expect(nodes.ask(node, "POST /fault", "wipe \(node)").status == 200) }
+        #expect(try nodes.status().errors.contains("no node runs: undo the faults with raft-tui heal"))
+        try FileManager.default.moveItem(atPath: nodes.path("n3.wiped-1"), toPath: nodes.path("n3"))
+        try Program.run(["heal", nodes.addresses, "--secret-file", nodes.path("secret")])
+        try nodes.waitUntilWell()
+        #expect(try nodes.get("x", at: 3) == "precious")
+    }
+
+    @Test("an empty disk from another founding is the one that gets the blame")
+    func otherMark() throws {
+        // The first election is half a minute away.
+        for node in nodes.all { try nodes.start(node, options: ["--election-timeout", "30s"]) }
+        for node in nodes.all { try nodes.wait(forStatusOf: node, toContain: "founding") }
+        for node in nodes.all {
+            try nodes.wait("the marks") { !nodes.ask(node, "GET /status").body.contains("problems") }
+        }
+        for node in nodes.all { try nodes.swapDisk(of: node, shelving: "marked-\(node)") }
+        try nodes.found()
+        try nodes.swapDisk(of: 1, shelving: "volume", mounting: "marked-1")
+        try nodes.start(1)
+        try nodes.wait("the advice") {
+            try nodes.status().errors.contains("n1 has an empty disk from another founding")
+        }
+    }
+
     @Test("heal brings wiped disks back, also that of a node that was down, and after later faults")
     func healedWipes() throws {
         try nodes.found()

@@ -1,6 +1,7 @@
 import TestSupport
 import Canvas
 import KeyValue
+import Picture
 import RaftCore
 import RaftEvents
 import Testing
@@ -48,6 +49,18 @@ struct FaultTests {
         #expect(stage.model.run.notice.text.hasPrefix("state-machine-safety: n2"))
         stage.emit(.began(ClusterBegan(running: (1...3).map { NodeID($0) }, settings: SettingsChanged(Settings()))))
         #expect(stage.model.run.notice.text.isEmpty)
+    }
+
+    @Test("a running server that takes a new incarnation hasn't started again", arguments: [false, true])
+    func newIncarnation(wasKilled: Bool) {
+        var stage = Stage(3)
+        stage.emit(.began(ClusterBegan(running: (1...3).map { NodeID($0) }, settings: SettingsChanged(Settings()))))
+        stage.emit(.node(NodeID(2), .zero, .started(NodeStarted(incarnation: .first, vote: nil, log: []))))
+        if wasKilled { stage.emit(.node(NodeID(2), .zero, .stopped(NodeStopped(how: .kill)))) }
+        stage.emit(.node(NodeID(2), .zero, .started(NodeStarted(incarnation: Incarnation(7), vote: nil, log: []))))
+        let history = stage.model.moment.history
+        let lines = history.lines.map { history.text(of: $0) }
+        #expect(lines.contains { $0.contains("started again") } == wasKilled, "\(lines)")
     }
 
     @Test("a call with an impossible result is marked in the list of calls")

@@ -74,8 +74,14 @@ package struct StatusTable: Hashable, Sendable {
             guard let status = row.finding.status else { return true }
             if silent.contains(status.node) { return true }
             return !status.isVoter || status.leader == nil || !status.faults.isEmpty || status.diskHangSeconds != nil
-                || status.problems?.contains { problems.contains($0.text) } == true
+                || status.problems?.contains(where: countsAgainstReporter) == true
         }.map { row in row.node.map { "\($0)" } ?? row.address.authority } + unlistedAndSilent.map { "\($0)" }
+    }
+
+    /// False for a problem that isn't shown, or whose peer has no vote and is named itself.
+    private func countsAgainstReporter(_ problem: NodeProblem) -> Bool {
+        let isPeerNamed = rows.contains { $0.node == problem.peer && $0.finding.status?.isVoter == false }
+        return problems.contains(problem.text) && !isPeerNamed
     }
 
     /// Whether a node has standing faults.

@@ -143,6 +143,8 @@ extension FaultNews {
         case (.failed, _): self = .failed(id)
         case (.started, _) where node.isStarting: return nil
         case (.started(let start), _) where start.isSeenAgain == true: self = .sight(id, isSeen: true)
+        // An empty server takes a new incarnation when it meets a leader, without a restart.
+        case (.started, _) where node.isRunning && state.kind == .watched: return nil
         case (.salvaged, _), (.started, .salvaged(id)?): self = .salvaged(id)
         case (.started, .started(let others, let empty)?):
             self = .started(others.with(id), empty: node.isWiped ? empty.with(id) : empty)
