@@ -55,7 +55,9 @@ struct FaultTests {
     func newIncarnation(wasKilled: Bool) {
         var stage = Stage(3)
         stage.emit(.began(ClusterBegan(running: (1...3).map { NodeID($0) }, settings: SettingsChanged(Settings()))))
-        stage.emit(.node(NodeID(2), .zero, .started(NodeStarted(incarnation: .first, vote: nil, log: []))))
+        var sighting = NodeStarted(incarnation: .first, vote: nil, log: [])
+        sighting.isSeenAgain = true
+        stage.emit(.node(NodeID(2), .zero, .started(sighting)))
         if wasKilled { stage.emit(.node(NodeID(2), .zero, .stopped(NodeStopped(how: .kill)))) }
         stage.emit(.node(NodeID(2), .zero, .started(NodeStarted(incarnation: Incarnation(7), vote: nil, log: []))))
         let history = stage.model.moment.history
