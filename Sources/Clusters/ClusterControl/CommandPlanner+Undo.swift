@@ -98,6 +98,7 @@ extension CommandPlanner {
         }
     }
 
+    /// Unlike ``forgetStops(of:)``, this keeps the undo of a kill, which may have been ordered before a late event.
     mutating func forgetWipe(of node: NodeID) {
         for index in undoable.indices { undoable[index].undos.removeAll { $0.restoresDisk(of: node) } }
     }

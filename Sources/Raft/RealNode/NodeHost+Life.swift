@@ -34,8 +34,12 @@ extension NodeHost {
             loop: loop, cluster: identity.cluster, node: id, incarnation: identity.incarnation, members: [],
             secret: secret, delegate: self)
         let parts = NIOLoopBound((host: self, endpoint: endpoint), eventLoop: loop)
-        let mayBeLost = replica.isStandalone
-        return disk.submit(on: loop) { (try $0.open(identity, mayBeLost: mayBeLost), $0.lastWipedPath) }
+        let isStandalone = replica.isStandalone
+        let opening = disk.submit(on: loop) { disk in
+            (try disk.open(identity, mayBeLost: isStandalone), isStandalone ? disk.lastWipedPath : nil)
+        }
+        return
+            opening
             .flatMap { opened, wipedPath in
                 parts.value.host.listen(with: parts.value.endpoint).map { port in
                     let (host, endpoint) = parts.value

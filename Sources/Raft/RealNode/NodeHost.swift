@@ -44,7 +44,7 @@ package final class NodeHost {
     var waiting: [EventLoopPromise<Void>] = []
     /// The reason why opening, closing or restoring the disk last failed; `nil` if it never has.
     package internal(set) var diskOperationFailure: String?
-    /// The directory that a wipe has left beside the disk, as of the node's start.
+    /// The directory that a wipe has left beside a standalone node's disk, as of the node's start.
     package internal(set) var wipedDiskPath: String?
     let disk: DiskReference
     /// The address on which the node listens. Until it has started, port zero stands for any free port.
