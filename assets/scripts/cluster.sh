@@ -26,7 +26,7 @@ is_suspended() {
 
 # The secret keeps other processes from joining the cluster in a node's name.
 create_secret() {
-    mkdir -p "$run"
+    (umask 077 && mkdir -p "$run")
     [ ! -e "$secret" ] || return 0
     (umask 077 && head -c 32 /dev/urandom | base64 >"$secret.$$") || fail "can't create $secret: check the free disk space"
     # A link never replaces a file, so two nodes that start at once get the same secret. Shared folders may have no links.

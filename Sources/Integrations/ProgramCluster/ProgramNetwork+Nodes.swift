@@ -16,7 +16,8 @@ extension ProgramNetwork {
         let data = "\(directory)/\(node)"
         let keepsData = !((try? FileManager.default.contentsOfDirectory(atPath: data)) ?? []).isEmpty
         do {
-            try FileManager.default.createDirectory(atPath: data, withIntermediateDirectories: true)
+            try FileManager.default.createDirectory(
+                atPath: data, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
             let process = try ProgramProcess.start(command, data: data, clock: nodeClock, on: loop) {
                 [weak self] line, isMessage in
                 self?.act { self?.handle(line, isMessage, from: node) }

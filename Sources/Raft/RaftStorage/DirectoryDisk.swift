@@ -7,12 +7,12 @@ package final class DirectoryDisk: Disk {
     /// The file that was written last, kept open.
     private var open: (name: String, file: FileDescriptor)?
 
-    /// Opens the directory at `path`. Creates it if it doesn't exist.
+    /// Opens the directory at `path`. Creates it, for this user only, if it doesn't exist.
     ///
     /// - Throws: ``StorageError/inUse(path:)`` if another process has it open.
     package init(path: String) throws(StorageError) {
         self.path = path
-        if mkdir(path, 0o755) != 0, errno != EEXIST { throw .last("create the directory", path) }
+        if mkdir(path, 0o700) != 0, errno != EEXIST { throw .last("create the directory", path) }
         // This fails if `path` is a file.
         _ = try FileDescriptor(path: path, flags: O_RDONLY | O_DIRECTORY)
         // If the directory existed already, the process that created or renamed it may have ended before its name was

@@ -72,7 +72,8 @@ extension DataDirectory {
         for node in Self.allNodes {
             guard let files = copy["\(node)"] else { continue }
             let folder = directory(of: node).path
-            try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: false)
+            try FileManager.default.createDirectory(
+                atPath: folder, withIntermediateDirectories: false, attributes: [.posixPermissions: 0o700])
             for (name, bytes) in files where !name.contains("/") {
                 try bytes.write(to: URL(filePath: "\(folder)/\(name)"))
             }

@@ -24,7 +24,7 @@ package struct DataDirectory: Sendable {
             return
         }
         (self.path, scratch) = (path, nil)
-        if mkdir(path, 0o755) != 0, errno != EEXIST {
+        if mkdir(path, 0o700) != 0, errno != EEXIST {
             throw StorageError.system(operation: "create the directory", path: path, reason: SystemError().description)
         }
         ScratchDirectory.keep(path)

@@ -28,10 +28,6 @@ enum StateDirectory {
 
     /// Creates the directory and its parents, for this user only.
     static func create() {
-        var parent = ""
-        for part in path?.split(separator: "/") ?? [] {
-            parent += "/" + part
-            mkdir(parent, 0o700)
-        }
+        if let path { try? Files.createPrivateFolder(path) }
     }
 }

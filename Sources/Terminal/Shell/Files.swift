@@ -61,6 +61,12 @@ package enum Files {
         try InputFile(path).rest(max: max)
     }
 
+    /// Creates a folder and its parents, for this user only. Those that exist keep their modes.
+    package static func createPrivateFolder(_ path: String) throws(SystemError) {
+        for end in path.indices.dropFirst() where path[end] == "/" { mkdir(String(path[..<end]), 0o700) }
+        guard mkdir(path, 0o700) == 0 || errno == EEXIST && access(path + "/.", F_OK) == 0 else { throw SystemError() }
+    }
+
     /// Returns true for a regular file that isn't empty, and false for a device or an unused name.
     ///
     /// - Throws: ``Failure`` for anything else, such as a pipe: writing to that would block until it is read.

@@ -50,7 +50,7 @@ struct Soak: ParsableCommand {
 
     /// The faults wipe disks and overwrite keys, so they must not reach a cluster that the directory already has.
     private func newFolder(in directory: String) throws -> String {
-        mkdir(directory, 0o755)
+        mkdir(directory, 0o700)
         let path = try ScratchDirectory(for: "soak", in: directory, isReport: true).path
         Console.report("the nodes' disks are in \(path)")
         return path

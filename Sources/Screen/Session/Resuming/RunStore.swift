@@ -133,8 +133,7 @@ package struct RunStore {
 
     /// Waits until no other dashboard is saving. Returns the descriptor that holds the lock.
     private func lockFolder() throws -> Int32 {
-        try? FileManager.default.createDirectory(atPath: stateDirectory, withIntermediateDirectories: true)
-        guard mkdir(folder, 0o700) == 0 || errno == EEXIST else { throw WriteError(path: folder) }
+        do { try Files.createPrivateFolder(folder) } catch { throw WriteError(path: folder, cause: error) }
         let descriptor = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
         guard descriptor >= 0 else { throw WriteError(path: folder) }
         // Some network file systems have no locks. A dashboard must still be able to save there.
