@@ -44,6 +44,12 @@ package struct Assessment: Sendable {
 
     package var isPassed: Bool { offences.isEmpty && failedSeed == nil }
 
+    /// False if the script has a line that the task doesn't allow.
+    package var isAllowed: Bool { offences.isEmpty }
+
+    /// True if the script has stopped before its end, so that no goal was checked.
+    package var hasStopped: Bool { failedSeed != nil && grade.verdicts.isEmpty }
+
     /// The first forbidden line or error.
     package var error: String? { (offences + grade.errors).first }
 
@@ -77,16 +83,17 @@ extension Script {
         if armed.count > Script.armedMax {
             return ["a script can have \(Script.armedMax) lines with when, not \(armed.count)"]
         }
-        let forbidden = forbidden
-        return student.statements.compactMap { statement in
+        let guide = Guide(of: self)
+        return student.statements.filter { !guide.grants($0.kind) }.compactMap { statement in
             if case .cluster(let count) = statement.kind, let nodes, count != nodes {
                 return "line \(statement.line): \(statement.kind): this task is for a cluster of \(nodes)"
             }
             if let refusal = statement.kind.commands.compactMap({ Script.refusalsInTasks[$0.name] }).first {
                 return "line \(statement.line): \(statement.kind): \(refusal)"
             }
-            guard let rule = forbidden.first(where: { $0.matches(statement.kind) }) else { return nil }
-            return "line \(statement.line): \(statement.kind): this task forbids \(rule.form)"
+            guard let rule = guide.forbidden.first(where: { $0.matches(statement.kind) }) else { return nil }
+            let prohibition = forbidden.contains(rule) ? "this task forbids" : "no task allows"
+            return "line \(statement.line): \(statement.kind): \(prohibition) \(rule.form)"
         }
     }
 

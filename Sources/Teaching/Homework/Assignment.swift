@@ -45,7 +45,7 @@ package struct Assignment: Sendable {
 
     /// The text of a script without moves.
     package var firstText: String {
-        isExercise ? "" : (setup + guide.beginning).filter(allows).map { "\($0)\n" }.joined()
+        isExercise ? "" : (setup + guide.beginning).filter { allows($0) || guide.grants($0) }.map { "\($0)\n" }.joined()
     }
 
     /// True for an exercise in which one of Raft's rules is off.

@@ -37,9 +37,8 @@ extension Script {
             page.add("At its end, this must be true:")
             page.addList(expectations.map { $0.sentence }, after: "- ")
         }
-        if !forbidden.isEmpty {
-            page.add("These commands are forbidden: \(forbidden.map { $0.form }.joined(separator: ", ")).", after: "")
-        }
+        let forbidden = Guide(of: self).forbidden
+        page.add("These commands are forbidden: \(forbidden.map { $0.form }.joined(separator: ", ")).", after: "")
         if forbidden.contains(where: { $0.form == "undo" }) {
             page.add("On the screen, you may still take back a move: that removes it from your script.", after: "")
         }

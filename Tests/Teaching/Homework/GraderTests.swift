@@ -110,6 +110,21 @@ struct GraderTests {
         }
     }
 
+    @Test(
+        "boot and rule are allowed only as the task's own first lines, whether it forbids them or not",
+        arguments: ["", "forbid boot rule\n"])
+    func shortcuts(prohibition: String) throws {
+        let task = try Script(parsing: "cluster 3\n\(prohibition)begin boot 1 term=2\nexpect leader", nodes: nil)
+        let assignment = Assignment(task, named: "own")
+        func offences(_ text: String) throws -> [String] { task.offences(in: try Script(parsing: text, nodes: 3)) }
+        #expect(assignment.firstText.contains("boot 1 term=2"))
+        #expect(try offences(assignment.firstText).isEmpty)
+        for line in ["boot 1 term=3", "rule logMatching off", "when leader do rule logMatching off"] {
+            #expect(try offences(line).count == 1, "\(line)")
+            #expect(!assignment.allows(try #require(try Statement.Kind(parsing: line, nodes: 3))), "\(line)")
+        }
+    }
+
     @Test("a student's own expectation that fails is an error, but the task is still checked")
     func ownExpectations() throws {
         let grade = try grade("expect leader", "wait leader\nexpect no leader\nkill 1\nkill 1")

@@ -6,6 +6,9 @@ package struct ForbiddenCommand: Hashable, Sendable {
     /// The words with which forbidden lines begin. Words in capital letters stand for any value.
     let words: [String]
 
+    /// The commands that reach a goal without Raft. Only a task's own `begin` lines may use them.
+    package static let shortcuts: [ForbiddenCommand] = ["boot", "rule"].map { ForbiddenCommand(words: [$0]) }
+
     /// The command as it is written in the help.
     package var form: String { words.joined(separator: " ") }
 

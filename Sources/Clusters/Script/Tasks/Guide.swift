@@ -29,6 +29,7 @@ package struct Guide: Sendable {
     /// The sentences of the `solved` lines. An exercise has a second one for the same moves with its rule on.
     package private(set) var conclusions: [String] = []
     package private(set) var beginning: [Statement.Kind] = []
+    /// The commands that a student must not add.
     package private(set) var forbidden: [ForbiddenCommand] = []
     /// The writes to offer: those that only the conditions of hints name, and then those of the goals.
     package private(set) var writes: [NamedWrite] = []
@@ -54,6 +55,7 @@ package struct Guide: Sendable {
             default: break
             }
         }
+        forbidden += ForbiddenCommand.shortcuts.filter { !forbidden.contains($0) }
         goals = goals.filter { $0.isMilestone } + goals.filter { !$0.isMilestone }
         let wanted = task.writes
         let others = Condition.writes(in: steps.compactMap { $0.condition })
@@ -117,6 +119,11 @@ package struct Guide: Sendable {
         guard case .command(let command) = kind else { return forbidden.first { $0.matches(kind) } }
         // Each drawing asks this for each key, and the name is quicker to compare than the line.
         return forbidden.first { $0.words.first == command.name.rawValue && $0.matches(kind) }
+    }
+
+    /// Whether a line is a `boot` or a `rule` with which the task itself begins each script.
+    package func grants(_ kind: Statement.Kind) -> Bool {
+        beginning.contains(kind) && ForbiddenCommand.shortcuts.contains { $0.matches(kind) }
     }
 
     /// Whether a hint advises a command of this name.
