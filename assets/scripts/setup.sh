@@ -112,6 +112,7 @@ collect() {
             has go || need golang-go golang go
             has node || need nodejs
             ;;
+        sandbox) has bwrap || ! is_linux || need bubblewrap ;;
         pip) python3 -m pip --version >/dev/null 2>&1 || need python3-pip python3-pip python-pip ;;
         mac) collect test pip ;;
         pictures)
@@ -120,7 +121,7 @@ collect() {
             /usr/bin/python3 -c 'import pyte' 2>/dev/null || need python3-pyte python3-pyte python-pyte
             ;;
         peers) collect_peers ;;
-        long) collect mac etcd languages ;;
+        long) collect mac etcd languages sandbox ;;
         page-tests) collect test page browser webkit ;;
         more) collect long page-tests ;;
         *) fail "there is no target setup-$purpose: make help lists the targets" ;;

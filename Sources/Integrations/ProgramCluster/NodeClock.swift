@@ -12,6 +12,8 @@ final class NodeClock {
     private let origin: Instant
     /// The variables that make a process follow the clock. Each follows the user's own value, after a colon.
     let environment: [String: String]
+    /// The files that such a process reads.
+    let files: [String]
 
     private static let library = "libraft-tui-clock.so"
 
@@ -20,10 +22,11 @@ final class NodeClock {
     /// - Parameter directory: A directory that only this user can enter.
     init?(following clock: ClusterClock, in directory: String) {
         guard let library = NodeClock.path else { return nil }
-        let (link, file) = ("\(directory)/clock.so", "\(directory)/clock")
+        let (link, file) = ("\(directory)/\(NodeClock.library)", "\(directory)/clock")
         // The linker takes a space in the library's path for the end of it.
         guard symlink(library, link) == 0, let page = node_clock_create(file) else { return nil }
         (self.page, origin) = (page, clock.now)
+        files = [link, file]
         // AddressSanitizer doesn't start a program with such a library otherwise.
         environment = ["LD_PRELOAD": link, "RAFT_TUI_CLOCK": file, "ASAN_OPTIONS": "verify_asan_link_order=0"]
         follow(clock)

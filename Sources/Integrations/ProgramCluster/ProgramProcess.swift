@@ -29,14 +29,15 @@ final class ProgramProcess {
         _ handle: @escaping (LineReader.Line, Bool) -> Void, end: @escaping (pid_t) -> Void
     ) throws(SystemError) -> EventLoopFuture<ProgramProcess> {
         let (input, output, errors) = (try PrivatePipe(), try PrivatePipe(), try PrivatePipe())
-        var environment = ProcessInfo.processInfo.environment
+        var environment = command.sandbox == nil ? ProcessInfo.processInfo.environment : Sandbox.environment
         environment["RAFT_DATA"] = data
         let ownEnvironment = environment
         environment.merge(clock?.environment ?? [:]) { "\($0):\($1)" }
+        let confinement = command.sandbox?.words(data: data, shared: clock?.files ?? []) ?? []
         let process: pid_t
         defer { for end in [input.reader, output.writer, errors.writer] { close(end) } }
         process = try ChildProcess.start(
-            "/bin/sh", ["-c", limits, "raft-tui-node"] + command.words, environment: environment,
+            "/bin/sh", ["-c", limits, "raft-tui-node"] + confinement + command.words, environment: environment,
             descriptors: [input.reader, output.writer, errors.writer])
         let watchdog = try Watchdog("kill -s KILL -- \"-$1\"", ["\(process)"], environment: ownEnvironment)
         let reader = NIOLoopBound(LineReader { handle($0, true) }, eventLoop: loop)

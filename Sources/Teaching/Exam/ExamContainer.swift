@@ -26,16 +26,20 @@ package struct ExamContainer {
         let arguments = words.dropFirst() + ["raft-tui", "exam"] + options + ["--", command.text]
         let status = try ChildProgram.run(words[0], Array(arguments), ProcessInfo.processInfo.environment) { bytes in
             for case .whole(let line) in splitter.lines(in: bytes) {
-                guard failure == nil, let result = try? JSONDecoder().decode(ExamResult.self, from: Data(line)) else {
+                guard failure == nil, var result = try? JSONDecoder().decode(ExamResult.self, from: Data(line)) else {
                     continue
                 }
                 missing -= 1
+                // The other command would run the program outside its container.
+                result.commands = Array(result.commands.prefix(1))
                 do { try handle(result) } catch { failure = error }
             }
         }
         if let failure { throw failure }
         // A container that can't start may end with the same status as an exam with findings.
-        guard missing > 0 || status != 0 && status != 1 else { return }
+        guard missing > 0 || ![ExamStatus.good, .broken, .nothingHeld].contains(where: { $0.rawValue == status }) else {
+            return
+        }
         throw Unstartable(
             reason:
                 "the exam in its container ended with status \(status), after \(count - missing) of \(count) scenarios")

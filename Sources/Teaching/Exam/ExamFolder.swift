@@ -22,7 +22,7 @@ package final class ExamFolder {
         chosen = path.map(Files.expanded)
         isDivided = path != nil || programs > 1
         guard let chosen else { return }
-        do { try FileManager.default.createDirectory(atPath: chosen, withIntermediateDirectories: true) } catch {
+        do { try Files.createPrivateFolder(chosen) } catch {
             throw Failure("can't create the folder \(chosen) for the results: name another one with --to")
         }
         earlier = try journal?.records() ?? []
@@ -49,7 +49,7 @@ package final class ExamFolder {
     func files(for question: ExamQuestion, of command: ProgramCommand) throws -> String {
         let parent = try chosen ?? scratchPath()
         let directory = isDivided ? "\(parent)/\(command.fileName)" : parent
-        try FileManager.default.createDirectory(atPath: directory, withIntermediateDirectories: true)
+        do { try Files.createPrivateFolder(directory) } catch { throw WriteError(path: directory, cause: error) }
         return "\(directory)/\(question.name)"
     }
 

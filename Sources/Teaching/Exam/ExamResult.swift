@@ -17,7 +17,7 @@ package struct ExamResult: Codable {
     /// The rules of which the node has broken one; empty without a proof.
     var rules: [String] = []
     /// The digest of the files that the command names; `nil` without a folder of results.
-    var version: String?
+    package var version: String?
     /// The seed of an exam in simulated time.
     var seed: UInt64?
     /// The user's corrections of the dialect, so that a program is examined again with others.
@@ -25,7 +25,7 @@ package struct ExamResult: Codable {
     /// The commands that show and repeat the run.
     var commands: [String] = []
 
-    package enum Verdict: String, Codable, CaseIterable {
+    package enum Verdict: String, Codable, CaseIterable, Sendable {
         case held, broken, suspected
         case notReached = "not reached"
 
@@ -50,14 +50,35 @@ package struct ExamResult: Codable {
     }
 }
 
+/// The exit status of an exam.
+package enum ExamStatus: Int32, Sendable {
+    case good = 0
+    case broken = 1
+    case unexamined = 2
+    /// No rule was broken, but some program wasn't shown to work either.
+    case nothingHeld = 3
+
+    package init(of sheets: [ExamSheet]) {
+        if sheets.contains(where: { $0.failure != nil }) {
+            self = .unexamined
+        } else if sheets.contains(where: { $0.has(.broken) }) {
+            self = .broken
+        } else {
+            self = sheets.allSatisfy { $0.has(.held) } ? .good : .nothingHeld
+        }
+    }
+}
+
 /// The results of a program.
 package struct ExamSheet {
     let program: String
     package var results: [ExamResult] = []
-    /// Why the program can't be run.
+    /// Why the program can't be examined.
     package var failure: String?
 
     package init(program: String) { self.program = program }
+
+    fileprivate func has(_ verdict: ExamResult.Verdict) -> Bool { results.contains { $0.verdict == verdict } }
 
     /// Returns a table of programs, with the mistakes to look at.
     package static func table(of sheets: [ExamSheet]) -> [String] {
@@ -68,7 +89,7 @@ package struct ExamSheet {
                 }
                 let cells = zip(counts, [4, 6, 9, 11]).map { String($0).rightAligned(in: $1) }
                 let line = cells.joined(separator: "  ") + "  \(sheet.program)"
-                return [line + (sheet.failure == nil ? "" : ": can't be run")] + sheet.hints
+                return [line + (sheet.failure == nil ? "" : ": can't be examined")] + sheet.hints
             }
     }
 

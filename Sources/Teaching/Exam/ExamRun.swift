@@ -42,6 +42,8 @@ struct ExamRun {
     let trace: [Event]
     /// Whether the nodes didn't follow the cluster's clock.
     let hasOwnClock: Bool
+    /// Whether a node has led at any time.
+    var hadLeader = false
     /// The seed that repeats the run; `nil` in real time.
     var seed: UInt64?
     /// The reader at the end of the run.
@@ -54,12 +56,11 @@ extension ExamRun {
     /// - Parameters:
     ///   - attempt: Each attempt in simulated time has its own seed.
     ///   - slowdown: The divisor of the pace's speed. The clock is never slower than real time.
+    ///   - givesUp: True to stop early if the first elections are in vain.
     init(
         _ text: String, _ command: ProgramCommand, _ signals: SignalPipe, pace: inout ExamPace, attempt: Int = 1,
-        slowdown: Double = 1
-    )
-        throws
-    {
+        slowdown: Double = 1, givesUp: Bool = false
+    ) throws {
         self.text = text
         let script = try Script(parsing: text, nodes: nil)
         var options = ProgramCluster.Options(command, size: script.nodes ?? 5)
@@ -75,9 +76,14 @@ extension ExamRun {
         var (player, trace) = (Player(played), [Event]())
         let speed = max(1, pace.speed / slowdown)
         var isHurried = speed == 1
+        var (hadLeader, voteRequests) = (false, 0)
         outcome = try cluster.run(until: signals) { events in
             player.handle(events)
             trace += events
+            hadLeader = hadLeader || player.clusterState.leader != nil
+            voteRequests += events.count(where: \.isVoteRequest)
+            let isInVain = voteRequests > ExamRun.vain.requests && (trace.last?.at ?? .zero) > .zero + ExamRun.vain.time
+            if givesUp, !hadLeader, isInVain { return .finished(.failed(line: 0, "no leader")) }
             if !isHurried, player.clusterState.nodes.allSatisfy(\.isRunning), !player.clusterState.nodes.isEmpty {
                 isHurried = true
                 _ = try? cluster.perform(.speed(speed), given: player.clusterState)
@@ -88,13 +94,15 @@ extension ExamRun {
         }
         (self.player, self.trace) = (player, trace)
         hasOwnClock = cluster.hasOwnClock
+        self.hadLeader = hadLeader
         reader = cluster.reader
     }
 
     /// Whether no node has asked for votes.
-    var asksForNoVotes: Bool {
-        !trace.contains { if case .sent(let sent) = $0.kind { sent.message.kind == .voteRequest } else { false } }
-    }
+    var asksForNoVotes: Bool { !trace.contains(where: \.isVoteRequest) }
+
+    /// Elections are in vain after this time, once 25 candidates have asked four nodes each.
+    private static let vain = (time: Interval.seconds(5), requests: 100)
 
     /// A script without faults, at two speeds. Whatever breaks a rule in it doesn't end it.
     static let calm: String = {
@@ -103,4 +111,10 @@ extension ExamRun {
         let lines = ["wait leader within 60s"] + writes + ["sleep 4s", "speed 1", "sleep 1500ms"]
         return (["cluster 5"] + tolerated + lines).joined(separator: "\n")
     }()
+}
+
+extension Event {
+    fileprivate var isVoteRequest: Bool {
+        if case .sent(let sent) = kind { sent.message.kind == .voteRequest } else { false }
+    }
 }

@@ -5,6 +5,7 @@ import Platform
 import ProgramCluster
 import RaftAudit
 import RaftCore
+import RaftEvents
 import Script
 import ScriptPlayer
 import Shell
@@ -21,11 +22,13 @@ package struct Examination {
     private var pace: ExamPace
     /// The rules that a calm cluster of the program seems to break; `nil` until it was played.
     private var misread: [[Rule]: String]?
-    /// The reason why no node of that cluster has asked for votes.
-    private var noVotes: String?
+    /// The reason why that cluster had no leader.
+    private var noLeader: String?
 
     private static let electionsFirst =
         "its nodes ask for no votes: write elections first (§5.2), and start them with a timer"
+    private static let votesFirst =
+        "its nodes never elect a leader: make them grant votes, and make the winner send AppendEntries (§5.2)"
     /// A correct node may miss the situation that a scenario is about, above all on a busy machine.
     private static let attemptsMax = 3
 
@@ -47,28 +50,36 @@ package struct Examination {
     /// - Returns: The dialect's lines, and a comment on what isn't understood.
     @discardableResult
     package mutating func learnDialect() throws -> [String] {
-        var calm = try ExamRun(ExamRun.calm, command, signals, pace: &pace)
+        var calm = try ExamRun(ExamRun.calm, command, signals, pace: &pace, givesUp: true)
         if calm.hasOwnClock { pace.keep() }
         pace.reader = calm.reader
         if calm.asksForNoVotes {
             if case .unstartable(let reason) = calm.outcome { throw Unstartable(reason: reason) }
+        } else if !calm.hadLeader {
+            // A busy machine can spoil the elections of a correct program while its clock runs fast.
+            calm = try ExamRun(
+                ExamRun.calm, command, signals, pace: &pace, attempt: 2, slowdown: pace.speed, givesUp: true)
         } else if calm.reader.misreading != nil, calm.reader.dialect.numbering.conflict == nil {
             // Its audit has ended early, and can't show what is misunderstood.
             calm = try ExamRun(ExamRun.calm, command, signals, pace: &pace)
         }
         pace.slowness = max(pace.slowness, ElectionSlowness.slowness(in: calm.trace))
         misread = calm.player.auditedState.audit.safety.misread
-        noVotes =
-            calm.asksForNoVotes
-            ? calm.trace.gap.map { "\($0): see --print-dialect" } ?? Examination.electionsFirst : nil
+        noLeader = calm.asksForNoVotes || !calm.hadLeader ? Examination.whyNoLeader(in: calm) : nil
         given.report(unused: pace.reader.dialect.unusedCorrections)
         return pace.reader.dialect.lines + (calm.trace.gap.map { ["# Not understood: \($0)."] } ?? [])
+    }
+
+    private static func whyNoLeader(in run: ExamRun) -> String {
+        if let gap = run.trace.gap { return "\(gap): see --print-dialect" }
+        if let end = run.player.clusterState.nodes.compactMap(\.failure).first { return end }
+        return run.asksForNoVotes ? electionsFirst : votesFirst
     }
 
     /// Plays a scenario, again if it says nothing yet. On a busy machine, each attempt has a slower clock.
     package mutating func ask(_ question: ExamQuestion) throws -> ExamResult {
         if misread == nil { try learnDialect() }
-        if let noVotes { throw Unstartable(reason: noVotes) }
+        if let noLeader { throw Unstartable(reason: noLeader) }
         var attempt = 1
         var slowdown = 1.0
         while true {
@@ -115,15 +126,15 @@ package struct Examination {
         try Files.write(run.text, to: "\(files).raft")
         let time = run.seed.map { "--simulated --seed \($0) " } ?? ""
         let dialect = given.path.map { "--dialect \($0.contains(" ") ? "'\($0)'" : $0) " } ?? ""
-        result.commands = [
-            "\(Console.programName) replay \(files).jsonl",
-            "\(Console.programName) run --on \(command.quoted) \(time)\(dialect)\(files).raft",
-        ]
+        let repetition = "\(Console.programName) run --on \(command.quoted) \(time)\(dialect)\(files).raft"
+        // The repetition would run the program outside its sandbox.
+        result.commands =
+            ["\(Console.programName) replay \(files).jsonl"] + (command.sandbox == nil ? [repetition] : [])
         return result
     }
 }
 
-/// A program that exits before it has sent anything.
+/// A program with which no scenario can be played.
 package struct Unstartable: Error {
     package var reason: String
 }

@@ -8,7 +8,7 @@ extension ProgramCommand {
     /// such program.
     ///
     /// It only labels a result. The program may load other files, so an equal digest doesn't prove that it is unchanged.
-    var version: String? {
+    package var version: String? {
         guard let path else { return nil }
         let files = ([path] + words.dropFirst()).compactMap { name -> String? in
             guard let real = try? Files.realPath(name),

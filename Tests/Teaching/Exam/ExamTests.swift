@@ -77,6 +77,22 @@ struct ExamTests {
         }
     }
 
+    @Test(
+        "the exit status is 0 only if a scenario has held for each program",
+        arguments: [
+            ([[.held, .suspected], [.held]], .good), ([[.held], [.suspected, .notReached]], .nothingHeld),
+            ([[.suspected], [.held, .broken]], .broken),
+        ] as [([[ExamResult.Verdict]], ExamStatus)])
+    func status(verdicts: [[ExamResult.Verdict]], status: ExamStatus) throws {
+        let command = try ProgramCommand("./node")
+        let sheets = verdicts.map { verdicts in
+            var sheet = ExamSheet(program: command.text)
+            sheet.results = verdicts.map { result(of: command, $0) }
+            return sheet
+        }
+        #expect(ExamStatus(of: sheets) == status)
+    }
+
     @Test("a container that ends without results is a failure, whatever its status", arguments: ["true", "false"])
     func container(command: String) {
         #expect(throws: Exam.Unstartable.self) {

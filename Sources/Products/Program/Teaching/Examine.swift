@@ -15,10 +15,12 @@ struct Examine: ParsableCommand {
         discussion: """
             The program is a node that speaks JSON lines on standard input and output, as with --on. Each scenario provokes a \
             mistake; then random faults follow. A line says held, BROKEN with the proof, suspected (silence proves nothing), or \
-            not reached. Exit status: 0, 1 if a rule was broken, 2 if a program can't be run.
+            not reached. Exit status: 0, 1 if a rule was broken, 2 if a program can't be examined, 3 if no scenario \
+            has held for a program.
             """)
 
-    @Argument(help: "The command that starts a node, such as './my-raft'. Several are compared in a table.")
+    @Argument(
+        help: "The command that starts a node, such as './my-raft'. Several need --in, and are compared in a table.")
     var programs: [String]
 
     @Option(
@@ -36,8 +38,11 @@ struct Examine: ParsableCommand {
 
     @Option(
         name: .customLong("in"),
-        help: "Examine each program in a container: the command that runs another one there. It needs --to.")
-    var container: String?
+        help: ArgumentHelp(
+            "Where the programs run: bwrap for a sandbox, env for none, or the command that starts a container.",
+            valueName: "place"),
+        completion: .list(["bwrap", "env"]), transform: Confinement.init)
+    var place: Confinement?
 
     @Flag(help: "Use simulated time, for nodes that answer the message tick. The same --seed gives the same results.")
     var simulated = false
@@ -51,6 +56,8 @@ struct Examine: ParsableCommand {
     var json = false
 
     private static let names = Mistake.names + ["random"]
+
+    private var confinement: Confinement { place ?? .unconfined }
 
     /// The seed of simulated time; `nil` for real time.
     private var timeSeed: UInt64? { simulated ? seed ?? 1 : nil }
@@ -69,24 +76,33 @@ struct Examine: ParsableCommand {
         }
         if only == "random", random == 0 { throw ValidationError("--random 0 leaves nothing to examine.") }
         if seed != nil, !simulated { throw ValidationError("--seed needs --simulated: real time can't be repeated.") }
-        if dialect.printDialect, programs.count > 1 || container != nil {
+        if dialect.printDialect, programs.count > 1 || confinement.isContainer {
             throw ValidationError("--print-dialect runs one program, without a container: name only that one.")
         }
         if unchanged, to == nil { throw ValidationError("--unchanged needs --to: name the folder with the results.") }
-        if container != nil, to == nil {
-            throw ValidationError("--in needs --to: name a folder that the container shares, for the results.")
+        if confinement.isContainer, to == nil {
+            throw ValidationError(
+                "--in is bwrap, env, or a container's command, which needs --to: a folder that it shares.")
         }
     }
 
     func run() throws {
         let signals = SignalPipe()
         let given = try dialect.given.read()
+        try confinement.check()
         if dialect.printDialect {
             IgnoredOptions("--only", "--random", "--to", "--unchanged", "--json", because: "no exam runs").report()
             return try printDialect(given, signals)
         }
         IgnoredOptions("--random", if: only != nil && only != "random", because: "--only has chosen the run").report()
         let folder = try ExamFolder(to, programs: programs.count)
+        let runsNothing =
+            unchanged && programs.allSatisfy { earlierResults(of: $0, given, folder).count == questions.count }
+        guard place != nil || programs.count == 1 || runsNothing else {
+            throw ValidationError(
+                "each of these programs could read and delete your files: add --in bwrap for a sandbox, "
+                    + "or --in env to run them without one.")
+        }
         var sheets: [ExamSheet] = []
         do {
             for program in programs { try addSheet(for: program, to: &sheets, given, folder, signals) }
@@ -95,8 +111,8 @@ struct Examine: ParsableCommand {
             throw interruption
         }
         if sheets.count > 1, !json { Console.print([""] + ExamSheet.table(of: sheets)) }
-        if sheets.contains(where: { $0.failure != nil }) { throw ExitCode(2) }
-        if sheets.contains(where: { $0.results.contains { $0.verdict == .broken } }) { throw ExitCode(1) }
+        let status = ExamStatus(of: sheets)
+        if status != .good { throw ExitCode(status.rawValue) }
     }
 
     /// Examines a program. Its sheet has the results so far even if the exam is interrupted.
@@ -104,7 +120,10 @@ struct Examine: ParsableCommand {
         for program: String, to sheets: inout [ExamSheet], _ given: GivenDialect, _ folder: ExamFolder,
         _ signals: SignalPipe
     ) throws {
-        if programs.count > 1, !json { Console.print("\(program):") }
+        if programs.count > 1, !json {
+            Console.print("\(program):")
+            try Console.flush()
+        }
         var sheet = ExamSheet(program: program)
         defer { sheets.append(sheet) }
         do {
@@ -146,8 +165,12 @@ struct Examine: ParsableCommand {
     private func printDialect(_ given: GivenDialect, _ signals: SignalPipe) throws {
         let command = try ProgramCommand(programs[0])
         try command.check()
-        var examination = try Examination(command, signals, ExamFolder(nil, programs: 1), seed: timeSeed, given)
-        do { Console.print(try examination.learnDialect()) } catch let error as Unstartable {
+        do {
+            try confinement.run(command) { command in
+                var examination = try Examination(command, signals, ExamFolder(nil, programs: 1), seed: timeSeed, given)
+                Console.print(try examination.learnDialect())
+            }
+        } catch let error as Unstartable {
             throw Failure("\(command.text) can't be examined: \(error.reason)")
         }
     }
@@ -158,25 +181,29 @@ struct Examine: ParsableCommand {
     ) throws {
         let earlier = earlierResults(of: command.text, given, folder)
         let reused = unchanged ? earlier : []
-        if let container, reused.count < questions.count {
+        if case .container(let container) = confinement, reused.count < questions.count {
             try ExamContainer(container).examine(command, options, count: questions.count, handle)
             return try signals.check()
         }
-        if container == nil { try command.check() }
+        if !confinement.isContainer { try command.check() }
         if reused.count < earlier.count {
             Console.report("\(command.text) is examined again: if it hasn't changed, --unchanged reuses its results")
         } else if !reused.isEmpty {
+            let isNewer = reused.contains { $0.version != command.version } && !confinement.isContainer
             Console.report(
-                "\(command.text) keeps its earlier results for \(reused.count) of \(questions.count) scenarios")
+                "\(command.text) keeps its earlier results for \(reused.count) of \(questions.count) scenarios"
+                    + (isNewer ? ", although its files have changed: examine it without --unchanged" : ""))
         }
-        var examination = Examination(command, signals, folder, seed: timeSeed, given)
-        for question in questions {
-            if let result = reused.first(where: { $0.name == question.name }) {
-                try handle(result)
-            } else {
-                let result = try examination.ask(question)
-                try folder.add(result)
-                try handle(result)
+        try confinement.run(command) { command in
+            var examination = Examination(command, signals, folder, seed: timeSeed, given)
+            for question in questions {
+                if let result = reused.first(where: { $0.name == question.name }) {
+                    try handle(result)
+                } else {
+                    let result = try examination.ask(question)
+                    try folder.add(result)
+                    try handle(result)
+                }
             }
         }
     }

@@ -30,12 +30,13 @@ report() {
     fi
 }
 
-# says VERDICT SCENARIO COMMAND: the exam says this about a node. Only BROKEN has the status 1.
+# says VERDICT SCENARIO COMMAND: the exam says this about a node. Only held has the status 0.
 says() {
-    local output status=0
+    local output status=0 wanted
+    case $1 in held) wanted=0 ;; BROKEN) wanted=1 ;; *) wanted=3 ;; esac
     output=$("$binary" exam "$3" --only "$2" "${simulated[@]}" 2>&1) || status=$?
     echo "$output"
-    grep -q "^$2 *$1" <<<"$output" && [ "$status" = "$([ "$1" = BROKEN ] && echo 1 || echo 0)" ]
+    grep -q "^$2 *$1" <<<"$output" && [ "$status" = $wanted ]
 }
 
 # holds COMMAND: every scenario of a whole exam holds.
@@ -74,10 +75,40 @@ reuses() {
 interrupted() {
     # shellcheck disable=SC2016 # The node's shell expands the variable.
     echo 'kill -TERM $PPID; cat >/dev/null' >"$TMPDIR/stopper"
-    local exam=("$binary" exam "sh $TMPDIR/stopper" "$python" --only second-vote "${simulated[@]}" --to)
+    local exam=("$binary" exam "sh $TMPDIR/stopper" "$python" --in env --only second-vote "${simulated[@]}" --to)
     grep 'repeat the command with --unchanged' <("${exam[@]}" "$TMPDIR/fresh" 2>&1) &&
         grep 'only if no program has changed since' <("${exam[@]}" "$TMPDIR/results" 2>&1)
 }
+
+# A program without a leader ends the exam before its first scenario.
+leaderless() {
+    local status=0
+    "$binary" exam 'python3 nosy.py' >"$TMPDIR/leaderless" 2>&1 || status=$?
+    cat "$TMPDIR/leaderless"
+    [ $status = 2 ] && grep -q 'never elect a leader' "$TMPDIR/leaderless"
+}
+
+# class PLACE: examines a correct program, and one that names what it finds of its teacher's, and changes it.
+class() {
+    rm -rf "$TMPDIR/class"
+    mkdir -p "$TMPDIR"/class/{ann,bob,home}
+    cp raft.py "$TMPDIR/class/ann"
+    cp nosy.py "$TMPDIR/class/bob"
+    cd "$TMPDIR/class" || return
+    touch marks.csv home/key bob/own
+    mkfifo ann/pipe
+    HOME=$PWD/home COURSE_TOKEN=1 "$binary" exam --in "$1" --to results --only second-vote 'python3 ann/raft.py' \
+        "python3 bob/nosy.py ann/raft.py marks.csv results/results.jsonl $PWD/home/key bob/own" 2>&1 | tee "$TMPDIR/said"
+    grep -Eq '^second-vote +(held|not reached)' "$TMPDIR/said"
+}
+
+# In a sandbox, the nodes follow the exam's clock, and find only a copy of their own folder.
+confines() {
+    class bwrap && grep -q 'found: bob/own$' "$TMPDIR/said" && ! grep 'own clock' "$TMPDIR/said" &&
+        [ ! -s bob/own ]
+}
+
+frees() { class env && grep -q 'found: ann/raft.py marks.csv results/.*/key bob/own COURSE_TOKEN' "$TMPDIR/said"; }
 
 # The clock library in a program that waits as neither Python nor JavaScript does.
 waits() {
@@ -122,6 +153,9 @@ done
 FORM=unpaired report flood.raft "$binary" run --on "$python" "${simulated[@]}" flood.raft
 report "verdicts are reused only with --unchanged" reuses
 report "an interrupted exam says how to resume" interrupted
+report "a program that elects no leader fails" leaderless
+[ "$(uname)" != Linux ] || report "--in bwrap confines a class's programs" confines
+report "--in env doesn't" frees
 report "a seed repeats a run" repeats
 report "a failover in real time" "$binary" run --on "$python" failover.raft
 [ "$(uname)" != Linux ] || report "waits follow the clock" waits
