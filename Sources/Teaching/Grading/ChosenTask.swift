@@ -33,3 +33,8 @@ package struct ChosenTask: Sendable {
         }
     }
 }
+
+extension Script {
+    /// A task's title and goals. Its texts and forbidden commands can be corrected without making it another task.
+    var identity: [String] { [title ?? ""] + (milestones + expectations).map { "\($0)" } }
+}

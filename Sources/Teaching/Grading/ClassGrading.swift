@@ -44,19 +44,16 @@ package struct ClassGrading {
         guard files.hasSubmissions else {
             throw Failure("\(source) has no files: name the folder with the students' files")
         }
-        try GradeBook.requireOwn(folder)
-        do {
-            try FileManager.default.createDirectory(atPath: "\(folder)/feedback", withIntermediateDirectories: true)
-        } catch { throw Failure("can't create the folder \(folder) for the results: name another one with --to") }
-        let marking = Marking(task: task, programVersion: version, record: "\(folder)/\(Marking.fileName)")
+        let results = try GradeFolder(folder, for: task)
+        let marking = Marking(task: task, programVersion: version, record: "\(folder)/\(GradeFolder.marks)")
         var book = try GradeBook(files, roster: roster, due: due, by: marking)
         if let list, !HandedText.isUnicode(list.bytes) {
             book.warnings.append("\(list.path) was read as Windows-1252: if names look wrong, save it as CSV UTF-8.")
         }
-        try book.write(to: folder)
-        let imports = try book.writeImports(grades, to: folder)
+        let imports = book.imports(grades, in: results)
+        let kept = try results.write(book.files.merging(imports.files) { $1 })
         let place = "The table is in \(folder)/grades.csv, and the students' pages are in \(folder)/feedback."
-        return book.table + [place] + imports.map(Glyph.line)
+        return book.table + [place] + (imports.sentences + kept).map(Glyph.line)
     }
 
     private func roster(in path: String, bytes: [UInt8]) throws -> Roster {

@@ -3,7 +3,6 @@ import Canvas
 import Essentials
 import Homework
 import Script
-import Shell
 
 /// The marks of a class: a table for the screen, one for a spreadsheet, and a page for each student.
 struct GradeBook {
@@ -28,8 +27,6 @@ struct GradeBook {
         for (submission, candidates) in zip(files.submissions, candidates) {
             var row = GradeRow(submission, candidates, marks: marks, due: due)
             row.page = GradeBook.pageName(of: submission, besides: &pages)
-            let story = row.mark.points.prefix(task.script.milestones.count)
-            row.missesStory = !story.isEmpty && !story.contains(true) && row.mark.sum > 0
             if row.mark.status == .failed, (try? row.file?.contents()).map(HandedText.isUnicode) == false {
                 warnings.append("\(row.path) isn't UTF-8, and was read as Windows-1252.")
             }
@@ -54,11 +51,11 @@ struct GradeBook {
             number += 1
             name = "\(base)-\(number)"
         }
-        return "feedback/\(name).txt"
+        return "\(GradeFolder.pages)/\(name).txt"
     }
 
-    /// Writes the spreadsheet and the pages.
-    func write(to folder: String) throws {
+    /// The spreadsheet and the pages, by their names in the folder.
+    var files: [String: [UInt8]] {
         let goals = task.script.goals
         let heading = ["student", "id", "points", "of", "result", "late"] + goals
         let cells = rows.map { row in
@@ -68,27 +65,22 @@ struct GradeBook {
             let rest = [row.remark, row.file?.changed.map(DueTime.text) ?? "", row.path, row.page]
             return ([submission.name, submission.id] + result + points + rest).map { Glyph.line($0) }
         }
-        try Files.write(
-            Spreadsheet.text(of: [heading + ["remark", "handed in", "file", "feedback"]] + cells),
-            to: "\(folder)/grades.csv")
-        // Pages of an earlier call can have names that no student has any more.
-        for name in (try? FileManager.default.contentsOfDirectory(atPath: "\(folder)/feedback")) ?? [] {
-            let path = "\(folder)/feedback/\(name)"
-            if (try? Files.bytes(path))?.starts(with: "Task:    ".utf8) == true {
-                try? FileManager.default.removeItem(atPath: path)
-            }
-        }
-        for row in rows { try Files.write(feedback(for: row), to: "\(folder)/\(row.page)") }
+        let table = Spreadsheet.text(of: [heading + ["remark", "handed in", "file", "feedback"]] + cells)
+        var files = [GradeFolder.table: Array(table.utf8)]
+        for row in rows { files[row.page] = Array(feedback(for: row).utf8) }
+        return files
     }
 
     /// Returns a student's page.
     func feedback(for row: GradeRow) -> String {
         let head = [
-            "Task:    \(task.heading)", "Student: \(row.submission.name)",
+            GradeFolder.pageMark + task.heading, "Student: \(row.submission.name)",
             "File:    \(row.file == nil ? "none" : row.path)",
-            "Result:  \(row.result), \(row.mark.sum) of \(task.script.goals.count.of("point", "points"))", "",
+            "Result:  \(row.result), \(row.mark.sum) of \(task.script.goals.count.of("point", "points"))",
         ]
-        return (head + row.mark.lines).map { Glyph.line($0) + "\n" }.joined()
+        let reservation =
+            row.mark.doubt.isEmpty ? [] : ["Grade:   your teacher checks this script, because \(row.mark.doubt)"]
+        return (head + reservation + [""] + row.mark.lines).map { Glyph.line($0) + "\n" }.joined()
     }
 
     /// The format, and everything that the teacher must check.

@@ -1,18 +1,15 @@
-import Basics
 import Script
 import Shell
 
 /// The class list with its grades filled in, so that the course's system can import it. All other cells stay as they are.
 struct GradeImport {
-    static let fileName = "import.csv"
-
     private let table: RosterTable
     private var rows: [[String]]
     private let headingRow: Int
     private let column: Int
     private let goals: Int
-    /// The number of grades that the list had, and that were changed.
-    private var replaced = 0
+    /// The students who had another grade in the list, each with that grade.
+    private(set) var replaced: [String] = []
 
     /// Titles of the column Grade in Moodle's worksheet.
     private static let gradeTitles: Set = [
@@ -105,7 +102,7 @@ struct GradeImport {
     }
 
     /// Fills in a student's points, scaled to the list's maximum. Canvas's mark for an excused student stays.
-    mutating func fill(_ points: Int, in row: Int) {
+    mutating func fill(_ points: Int, in row: Int, of student: String) {
         let old = Spreadsheet.trimmed(rows[row][column])
         guard old.uppercased() != "EX" else { return }
         let maximum = maximum(in: row)
@@ -114,7 +111,9 @@ struct GradeImport {
         let fraction = String("\(100 + hundredths % 100)".dropFirst())
         let separator = maximum?.contains(",") == true ? "," : "."
         rows[row][column] = "\(hundredths / 100)" + (fraction == "00" ? "" : separator + fraction)
-        if let before = Double(old.replacing(",", with: ".")), before != Double(hundredths) / 100 { replaced += 1 }
+        if let before = Double(old.replacing(",", with: ".")), before != Double(hundredths) / 100 {
+            replaced.append("\(student) had \(old)")
+        }
     }
 
     /// The table as CSV. Moodle's importer expects commas, and Canvas's reads no tabs.
@@ -129,7 +128,6 @@ struct GradeImport {
         let scale = ", out of \(table.studentRows.first.flatMap(maximum).map(Spreadsheet.trimmed) ?? "\(goals)")"
         return "\(path) is your list with the grades in \(isNew ? "a new" : "the") column "
             + "'\(Spreadsheet.trimmed(rows[headingRow][column]))'\(scale)"
-            + (replaced > 0 ? "; they replace \(replaced.of("earlier grade", "earlier grades"))" : "")
             + (isNew ? " (--column names another)." : ".")
     }
 }

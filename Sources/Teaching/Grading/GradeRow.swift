@@ -10,8 +10,6 @@ struct GradeRow {
     /// The name of its page of feedback.
     var page = ""
 
-    /// True if the script meets none of its task's `once` goals, so that its points may be for doing nothing.
-    var missesStory = false
     /// The reasons why files can't be read that may be better than the one that counts.
     private var unread: [String] = []
 
@@ -54,9 +52,10 @@ struct GradeRow {
     }
 
     /// Higher for the better of a student's files. A note beside the solution says less than any other file.
-    private var rank: (Int, Int, Int, Int) {
+    private var rank: (Int, Int, Int, Int, Int) {
         let isNote = mark.points.isEmpty && mark.status != .unreadable && file?.isNamedScript == false
-        return (isNote ? 0 : 1, -(Mark.Status.allCases.firstIndex(of: mark.status) ?? 0), mark.sum, isLate ? 0 : 1)
+        let status = Mark.Status.allCases.firstIndex(of: mark.status) ?? 0
+        return (isNote ? 0 : 1, -status, mark.sum, mark.doubt.isEmpty ? 1 : 0, isLate ? 0 : 1)
     }
 
     var path: String { file?.path.joined(separator: "/") ?? "" }
@@ -64,20 +63,15 @@ struct GradeRow {
 
     var remark: String {
         let count = min(submission.files.count, GradeRow.filesMax)
-        return [mark.remark, submission.doubt, count > 1 ? "the best of \(count) files" : ""].filter { !$0.isEmpty }
-            .joined(separator: "; ")
+        return [mark.remark, mark.doubt, submission.doubt, count > 1 ? "the best of \(count) files" : ""].filter {
+            !$0.isEmpty
+        }
+        .joined(separator: "; ")
     }
 
     /// The points that go into the course's system; `nil` if the teacher must decide.
-    var grade: Int? {
-        let isTooGood = missesStory && 2 * mark.sum > mark.points.count
-        return mark.status == .missing || !unread.isEmpty || !submission.doubt.isEmpty || isTooGood ? nil : mark.sum
-    }
+    var grade: Int? { mark.status == .missing || !doubts.isEmpty ? nil : mark.sum }
 
     /// The reasons why the teacher must check this row; empty if there are none.
-    var doubts: [String] {
-        let story =
-            "it has \(mark.sum) of \(mark.points.count) points, but meets no goal that begins with 'at some time'"
-        return [submission.doubt, missesStory ? story : ""].filter { !$0.isEmpty } + unread
-    }
+    var doubts: [String] { [submission.doubt, mark.doubt].filter { !$0.isEmpty } + unread }
 }

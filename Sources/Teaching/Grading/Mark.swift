@@ -10,6 +10,8 @@ struct Mark: Codable, Sendable {
     var points: [Bool] = []
     /// The reason in one line, if the points don't show it.
     var remark = ""
+    /// Why the teacher must decide the grade; empty if the points can be imported.
+    var doubt = ""
     /// The feedback for the student.
     var lines: [String] = []
 
@@ -21,21 +23,25 @@ struct Mark: Codable, Sendable {
     /// Plays a script.
     ///
     /// - Throws: ``Failure`` if the task itself can't be played.
-    init(of text: String, for task: ChosenTask) throws {
+    init(of text: String, for task: ChosenTask, _ doubts: Doubts) throws {
+        let otherVariant = doubts.otherVariant(in: text)
         let script: Script
         do { script = try Script(parsing: text, nodes: task.script.nodes ?? Script.defaultNodes) } catch {
             self.init(.failed, Mark.otherTask(solvedBy: text, besides: task) ?? "\(error)")
+            doubt = otherVariant ?? Doubts.error
             return
         }
         guard !script.statements.isEmpty else {
             self.init(.empty, "the file has no commands")
+            doubt = otherVariant ?? ""
             return
         }
         let assessment = try task.assess(script)
         self.init(assessment.isPassed ? .passed : .failed, assessment.error ?? "")
         (points, lines) = (assessment.points, assessment.lines)
+        doubt = otherVariant ?? doubts.unannouncedOffence(in: script) ?? doubts.misleadingPoints(in: assessment) ?? ""
         // A script that stops at a line would stop for any task.
-        guard !assessment.isPassed, assessment.failedSeed == nil || assessment.error == nil,
+        guard !assessment.isPassed, otherVariant == nil, assessment.failedSeed == nil || assessment.error == nil,
             let other = Mark.otherTask(solvedBy: text, besides: task)
         else { return }
         remark = other
@@ -47,10 +53,6 @@ struct Mark: Codable, Sendable {
         func solves(_ other: Script?) -> Bool {
             guard let other, let script = try? Script(parsing: text, nodes: other.nodes) else { return false }
             return (try? Assessment(of: script, by: other))?.isPassed == true
-        }
-        let named = text.split(whereSeparator: \.isNewline).first { $0.hasPrefix(Draft.variantMark) }
-        if let word = named?.dropFirst(Draft.variantMark.count), (try? TaskVariant(String(word))) != task.variant {
-            return "it was written for the variant \(word)"
         }
         if task.variant != nil, solves(task.original) { return "it solves this task without the variant" }
         return HomeworkTask.all.first { other in

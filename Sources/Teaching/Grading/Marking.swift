@@ -1,6 +1,7 @@
 import Shell
 import Essentials
 import Platform
+import Script
 import Synchronization
 
 /// Marks scripts on all cores, and records each mark at once, so that an interrupted call can continue.
@@ -10,13 +11,20 @@ struct Marking {
     /// The file with the marks so far.
     let record: String
 
-    static let fileName = "progress.jsonl"
-
     /// A line of the record. It has the whole task and script, so that a change of either is marked again.
     private struct Line: Codable {
         var task: String
         var script: String
         var mark: Mark
+    }
+
+    /// Returns the tasks for which a record of any version has marks.
+    static func tasks(in record: String) throws -> [Script] {
+        struct Head: Codable { var task: String }
+        return Set(try ResultJournal<Head>(path: record).records().map(\.task)).sorted().compactMap { text in
+            // The program's version and the task's name come first.
+            text.split(separator: "\n", maxSplits: 2).last.flatMap { try? Script(parsing: String($0), nodes: nil) }
+        }
     }
 
     /// Returns the mark of each script, and the number of those that an earlier call has marked.
@@ -28,10 +36,11 @@ struct Marking {
         let rest = scripts.subtracting(earlier.keys).sorted()
         guard !rest.isEmpty else { return (earlier, earlier.count) }
         try journal.create()
+        let doubts = try Doubts(for: task)
         let state = Mutex((marks: earlier, progress: ProgressLine(), error: (any Error)?.none))
         Parallel.forEach(in: 0...UInt64(rest.count - 1)) { [task] number in
             let script = rest[Int(number)]
-            let result = Result { try Mark(of: script, for: task) }
+            let result = Result { try Mark(of: script, for: task, doubts) }
             state.withLock { state in
                 do {
                     let line = Line(task: version, script: script, mark: try result.get())

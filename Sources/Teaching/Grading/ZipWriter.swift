@@ -9,15 +9,15 @@ struct ZipWriter {
     /// More files need the format Zip64.
     static let countMax = 0xfffe
 
-    mutating func add(_ name: String, text: String) {
-        let contents = Array(text.utf8)
+    mutating func add(_ name: String, contents: [UInt8]) {
         let checksum = Int(crc32(0, contents, uInt(contents.count)))
         // Version 2.0, a name in UTF-8, no compression, and midnight of 1 January 1980.
         let header =
             fields(2, 20, 0x800, 0, 0, 0x21) + fields(4, checksum, contents.count, contents.count)
             + fields(2, name.utf8.count, 0)
-        directory += fields(4, 0x0201_4b50) + fields(2, 20) + header
-        directory += fields(2, 0, 0, 0) + fields(4, 0, members.count) + Array(name.utf8)
+        // It says that it comes from Unix, with a file's mode, because unzip takes other names for a code page of DOS.
+        directory += fields(4, 0x0201_4b50) + fields(2, 0x300 + 20) + header
+        directory += fields(2, 0, 0, 0) + fields(4, 0o100600 << 16, members.count) + Array(name.utf8)
         members += fields(4, 0x0403_4b50) + header + Array(name.utf8) + contents
         count += 1
     }

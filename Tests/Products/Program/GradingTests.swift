@@ -92,6 +92,7 @@ struct GradingTests {
         try write(texts: ["in/wrong.raft": Self.right + "# mended"])
         let again = try grade("in")
         #expect(again.rows["wrong"] == "7 passed" && again.output.contains("earlier"))
+        try FileManager.default.removeItem(atPath: "\(directory.path)/out")
         #expect(try grade("in", "--variant", "spring 27").rows.values.allSatisfy { !$0.contains("passed") })
     }
 
@@ -230,6 +231,10 @@ struct GradingTests {
         _ = try grade("in.zip", "--students", "\(directory.path)/list.csv", "--column", "raft")
         #expect(try imported().dropFirst(3).map { $0[4] } == ["14", "EX"])
         #expect(try feedbackNames() == ["ashzoe_11_901_feedback.txt", "birchbo_12_902_feedback.txt"])
+        try write(texts: ["out/feedback/Ash-Zoe-11.txt": "Task: see me on Monday."])
+        let output = try grade("in.zip", "--students", "\(directory.path)/list.csv", "--column", "quiz").output
+        #expect(output.contains("Ash, Zoe had 3") && !output.contains("Birch, Bo had"))
+        #expect(try Files.bytes("\(directory.path)/out/feedback.zip").contains("on Monday".utf8))
     }
 
     /// Returns the format of files with these paths, and each student with the number of their files.

@@ -70,7 +70,7 @@ import Testing
         }
     }
 
-    @Test("grade reuses a released version's folder, and removes outdated pages", arguments: Released.withHomework)
+    @Test("grade reuses a released version's folder, and keeps outdated pages aside", arguments: Released.withHomework)
     func gradeFolder(version: Released) throws {
         let directory = try unpack("grade", of: version)
         let record = try Files.read(directory.path + "/results/progress.jsonl")
@@ -83,6 +83,8 @@ import Testing
         #expect(output.contains("earlier call") == isSameNumber, "\(output)")
         let pages = try FileManager.default.contentsOfDirectory(atPath: directory.path + "/results/feedback")
         #expect(pages == ["ann.txt"])
+        #expect(FileManager.default.fileExists(atPath: directory.path + "/results/earlier/1/feedback/bob.txt"))
+        try run("grade first-write class --to results", in: unpack("grade", of: version), status: 2)
     }
 
     @Test("grades.csv has the same columns and cells as in a released version", .long, arguments: Released.withHomework)
@@ -100,7 +102,11 @@ import Testing
         // The headings in the middle are the task's goals, whose wording may change.
         #expect(Array(new[0].prefix(6)) == Array(old[0].prefix(6)))
         #expect(Array(new[0].suffix(4)) == Array(old[0].suffix(4)))
-        #expect(Array(new.dropFirst()) == Array(old.dropFirst()))
+        // A remark is free text.
+        let remark = try #require(old[0].firstIndex(of: "remark"))
+        for (new, old) in zip(new, old).dropFirst() {
+            #expect(new[..<remark] == old[..<remark] && new[(remark + 1)...] == old[(remark + 1)...])
+        }
     }
 
     @Test("exam reuses the results in a released version's folder", arguments: Released.withHomework)

@@ -67,7 +67,7 @@ struct RosterTests {
     func ownTable(section: String) throws {
         let table = RosterTable("Section,Name,Homework,Quiz\nSection 1,Ann Ash,,5\n\(section),Bob Birch,,5")
         var grades = try #require(try GradeImport(table, column: "Homework", task: "", goals: 7))
-        grades.fill(7, in: 1)
+        grades.fill(7, in: 1, of: "")
         #expect(grades.text.contains("Ann Ash,7,5"))
     }
 

@@ -86,7 +86,7 @@ struct HandedFile {
             return files.append(HandedFile(path: path, contents: { throw Failure("the folder can't be opened") }))
         }
         // The results of an earlier call.
-        if !path.isEmpty, names.contains(Marking.fileName) { return }
+        if !path.isEmpty, names.contains(GradeFolder.marks) { return }
         if !path.isEmpty { files.append(HandedFile(path: path, isFolder: true)) }
         for name in names where !isLitter(name) && !excluded.contains("\(folder)/\(name)") {
             guard files.count < countMax else {
