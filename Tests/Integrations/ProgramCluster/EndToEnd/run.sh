@@ -36,7 +36,7 @@ says() {
     case $1 in held) wanted=0 ;; BROKEN) wanted=1 ;; *) wanted=3 ;; esac
     output=$("$binary" exam "$3" --only "$2" "${simulated[@]}" 2>&1) || status=$?
     echo "$output"
-    grep -q "^$2 *$1" <<<"$output" && [ "$status" = $wanted ]
+    grep -q "^$2 *$1" <<<"$output" && [ "$status" = "$wanted" ]
 }
 
 # holds COMMAND: every scenario of a whole exam holds.
@@ -85,7 +85,7 @@ leaderless() {
     local status=0
     "$binary" exam 'python3 nosy.py' >"$TMPDIR/leaderless" 2>&1 || status=$?
     cat "$TMPDIR/leaderless"
-    [ $status = 2 ] && grep -q 'never elect a leader' "$TMPDIR/leaderless"
+    [ "$status" = 2 ] && grep -q 'never elect a leader' "$TMPDIR/leaderless"
 }
 
 # class PLACE: examines a correct program, and one that names what it finds of its teacher's, and changes it.
