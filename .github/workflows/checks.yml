@@ -13,7 +13,10 @@ concurrency:
 jobs:
   linux:
     runs-on: ubuntu-24.04
-    container: swift:6.3-bookworm
+    container:
+      image: swift:6.3-bookworm
+      # The exam's sandbox needs namespaces of its own.
+      options: --privileged
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7

@@ -21,10 +21,10 @@ def snoop(paths: list[str]) -> str:
     return " ".join(found + [name for name in os.environ if name == "COURSE_TOKEN"])
 
 
-greeting = json.loads(input())["body"]
-me: str = greeting["node_id"]
 if sys.argv[1:]:
     sys.exit("found: " + snoop(sys.argv[1:]))
+greeting = json.loads(input())["body"]
+me: str = greeting["node_id"]
 send(me, "c0", {"type": "init_ok", "in_reply_to": greeting["msg_id"]})
 for term in range(1, sys.maxsize):
     time.sleep(0.3)

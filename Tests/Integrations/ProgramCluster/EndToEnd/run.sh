@@ -97,15 +97,19 @@ class() {
     cd "$TMPDIR/class" || return
     touch marks.csv home/key bob/own
     mkfifo ann/pipe
-    HOME=$PWD/home COURSE_TOKEN=1 "$binary" exam --in "$1" --to results --only second-vote 'python3 ann/raft.py' \
-        "python3 bob/nosy.py ann/raft.py marks.csv results/results.jsonl $PWD/home/key bob/own" 2>&1 | tee "$TMPDIR/said"
-    grep -Eq '^second-vote +(held|not reached)' "$TMPDIR/said"
+    HOME=$PWD/home COURSE_TOKEN=1 "$binary" exam --in "$1" --to results --only second-vote "${simulated[@]}" \
+        'python3 ann/raft.py' "python3 bob/nosy.py ann/raft.py marks.csv results/results.jsonl $PWD/home/key bob/own" 2>&1 | tee "$TMPDIR/said"
+    grep -q '^second-vote  *held' "$TMPDIR/said"
 }
 
-# In a sandbox, the nodes follow the exam's clock, and find only a copy of their own folder.
-confines() {
-    class bwrap && grep -q 'found: bob/own$' "$TMPDIR/said" && ! grep 'own clock' "$TMPDIR/said" &&
-        [ ! -s bob/own ]
+# In a sandbox, a node finds only a copy of its own folder.
+confines() { class bwrap && grep -q 'found: bob/own (' "$TMPDIR/said" && [ ! -s bob/own ]; }
+
+# A node in a sandbox has loaded the clock's library, and can read the clock.
+shares_clock() {
+    # shellcheck disable=SC2016 # The node's shell expands the variables.
+    local node='sh -c "grep -q libraft-tui-clock /proc/$$/maps && test -r $RAFT_TUI_CLOCK && exit 7"'
+    grep 'ended with status 7' <("$binary" exam --in bwrap "$node" 2>&1)
 }
 
 frees() { class env && grep -q 'found: ann/raft.py marks.csv results/.*/key bob/own COURSE_TOKEN' "$TMPDIR/said"; }
@@ -155,7 +159,8 @@ report "verdicts are reused only with --unchanged" reuses
 report "an interrupted exam says how to resume" interrupted
 report "a program that elects no leader fails" leaderless
 [ "$(uname)" != Linux ] || report "--in bwrap confines a class's programs" confines
-report "--in env doesn't" frees
+[ "$(uname)" != Linux ] || report "nodes in a sandbox get the clock" shares_clock
+report "--in env confines no program" frees
 report "a seed repeats a run" repeats
 report "a failover in real time" "$binary" run --on "$python" failover.raft
 [ "$(uname)" != Linux ] || report "waits follow the clock" waits
