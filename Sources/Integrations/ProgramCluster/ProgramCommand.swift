@@ -6,7 +6,7 @@ package struct ProgramCommand: Hashable, Sendable {
     package let words: [String]
     /// As it was typed.
     package let text: String
-    /// Where its nodes run; `nil` if they have all privileges of the user.
+    /// The sandbox that confines the nodes. Without one, they run with the user's privileges.
     package var sandbox: Sandbox?
 
     /// Splits a text at spaces. Quotes and a backslash keep a space in a word.

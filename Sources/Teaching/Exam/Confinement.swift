@@ -3,7 +3,7 @@ import ProgramCluster
 import Scratch
 import Shell
 
-/// Where a program runs during its exam: the value of `--in`.
+/// The isolation of an examined program. The option `--in` selects it.
 package enum Confinement: Equatable, Sendable {
     /// With all privileges of the user.
     case unconfined

@@ -37,9 +37,8 @@ package struct ExamContainer {
         }
         if let failure { throw failure }
         // A container that can't start may end with the same status as an exam with findings.
-        guard missing > 0 || ![ExamStatus.good, .broken, .nothingHeld].contains(where: { $0.rawValue == status }) else {
-            return
-        }
+        let hasEndedWell = [.good, .broken, .nothingHeld].contains(ExamStatus(rawValue: status))
+        guard missing > 0 || !hasEndedWell else { return }
         throw Unstartable(
             reason:
                 "the exam in its container ended with status \(status), after \(count - missing) of \(count) scenarios")

@@ -50,25 +50,6 @@ package struct ExamResult: Codable {
     }
 }
 
-/// The exit status of an exam.
-package enum ExamStatus: Int32, Sendable {
-    case good = 0
-    case broken = 1
-    case unexamined = 2
-    /// No rule was broken, but some program wasn't shown to work either.
-    case nothingHeld = 3
-
-    package init(of sheets: [ExamSheet]) {
-        if sheets.contains(where: { $0.failure != nil }) {
-            self = .unexamined
-        } else if sheets.contains(where: { $0.has(.broken) }) {
-            self = .broken
-        } else {
-            self = sheets.allSatisfy { $0.has(.held) } ? .good : .nothingHeld
-        }
-    }
-}
-
 /// The results of a program.
 package struct ExamSheet {
     let program: String
@@ -78,7 +59,7 @@ package struct ExamSheet {
 
     package init(program: String) { self.program = program }
 
-    fileprivate func has(_ verdict: ExamResult.Verdict) -> Bool { results.contains { $0.verdict == verdict } }
+    func has(_ verdict: ExamResult.Verdict) -> Bool { results.contains { $0.verdict == verdict } }
 
     /// Returns a table of programs, with the mistakes to look at.
     package static func table(of sheets: [ExamSheet]) -> [String] {

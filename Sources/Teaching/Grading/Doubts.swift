@@ -34,7 +34,7 @@ struct Doubts: Sendable {
         return variants.first { $0 != task.variant }.map { "it was written for the variant \($0.word)" }
     }
 
-    /// Returns a reason if the script uses `boot` or `rule`, and no line of the task has told the student not to.
+    /// Returns a reason if the script uses `boot` or `rule`, and the task has no `forbid` line for that command.
     func unannouncedOffence(in script: Script) -> String? {
         let announced = task.script.forbidden
         let lines = script.statements.map(\.kind).filter { kind in

@@ -14,7 +14,7 @@ struct GradeFolder {
     /// The beginning of each page, which the task's heading follows.
     static let pageMark = "Task:    "
 
-    /// What one call has written.
+    /// The record of one call of `grade`. It names the task and the files that the call wrote.
     private struct Call: Codable, Equatable {
         var heading: String
         var identity: [String]
@@ -25,7 +25,7 @@ struct GradeFolder {
     let path: String
     private let task: ChosenTask
     private let journal: ResultJournal<Call>
-    /// Empty for a new folder, and for one that 0.8.0 or an earlier version has written.
+    /// The earlier calls. Stored folders of 0.8.0 and before have no such records.
     private let calls: [Call]
 
     /// Creates the folder, unless it exists.
@@ -36,7 +36,9 @@ struct GradeFolder {
         self.task = task
         journal = ResultJournal(path: "\(path)/written.jsonl")
         calls = try journal.records()
-        try requireSameTask()
+        if let other = try otherTask() {
+            throw Failure("\(path) has the results of \(other): name another folder with --to")
+        }
         try requireOwnFiles()
         do { try Files.createPrivateFolder("\(path)/\(GradeFolder.pages)") } catch {
             throw Failure("can't create the folder \(path) for the results: name another one with --to")
@@ -58,16 +60,20 @@ struct GradeFolder {
         return headings
     }
 
-    private func requireSameTask() throws {
-        let identities =
-            try calls.last.map { [$0.identity] } ?? Marking.tasks(in: "\(path)/\(GradeFolder.marks)").map(\.identity)
-        // The record of marks has all tasks that an earlier version has graded here, and the pages name the last one.
-        let names = calls.last.map { [$0.heading] } ?? Array(headings.values)
-        let hasOtherGoals = !identities.isEmpty && !identities.contains(task.script.identity)
-        let hasOtherPages = calls.isEmpty && !names.isEmpty && !names.contains(task.heading)
-        guard hasOtherGoals || hasOtherPages else { return }
-        let other = names.contains(task.heading) ? "this task with other goals" : names.min().map { "'\($0)'" }
-        throw Failure("\(path) has the results of \(other ?? "another task"): name another folder with --to")
+    /// Names the task whose results the folder has; `nil` if that is this task, or if there are none.
+    private func otherTask() throws -> String? {
+        if let last = calls.last { return last.identity == task.script.identity ? nil : name(ofTask: last.heading) }
+        // Without a record of calls, the pages name the last task, and the marks have the goals of all tasks.
+        let found = Set(headings.values)
+        let heading = found.contains(task.heading) ? task.heading : found.min()
+        if let heading, heading != task.heading { return name(ofTask: heading) }
+        let marked = try Marking.tasks(in: "\(path)/\(GradeFolder.marks)").map(\.identity)
+        if marked.isEmpty || marked.contains(task.script.identity) { return nil }
+        return heading.map(name(ofTask:)) ?? "another task"
+    }
+
+    private func name(ofTask heading: String) -> String {
+        heading == task.heading ? "this task with other goals" : "'\(heading)'"
     }
 
     private func requireOwnFiles() throws {
@@ -102,8 +108,8 @@ struct GradeFolder {
     func write(_ files: [String: [UInt8]]) throws -> [String] {
         let call = Call(
             heading: task.heading, identity: task.script.identity, digests: files.mapValues(GradeFolder.digest))
-        let earlierPages = calls.last.map { Array($0.digests.keys) } ?? Array(headings.keys)
-        let names = Set(files.keys).union(earlierPages + [GradeFolder.importTable, GradeFolder.importArchive])
+        let earlierFiles = calls.last.map { Array($0.digests.keys) } ?? Array(headings.keys)
+        let names = Set(files.keys).union(earlierFiles + [GradeFolder.importTable, GradeFolder.importArchive])
         var (outdated, changed): ([String], [String]) = ([], [])
         for name in names.sorted() where exists(name) {
             let digest = GradeFolder.digest(try Files.bytes("\(path)/\(name)"))

@@ -54,8 +54,11 @@ struct GradeRow {
     /// Higher for the better of a student's files. A note beside the solution says less than any other file.
     private var rank: (Int, Int, Int, Int, Int) {
         let isNote = mark.points.isEmpty && mark.status != .unreadable && file?.isNamedScript == false
-        let status = Mark.Status.allCases.firstIndex(of: mark.status) ?? 0
-        return (isNote ? 0 : 1, -status, mark.sum, mark.doubt.isEmpty ? 1 : 0, isLate ? 0 : 1)
+        let relevance = isNote ? 0 : 1
+        let result = -(Mark.Status.allCases.firstIndex(of: mark.status) ?? 0)
+        let certainty = mark.doubt.isEmpty ? 1 : 0
+        let punctuality = isLate ? 0 : 1
+        return (relevance, result, mark.sum, certainty, punctuality)
     }
 
     var path: String { file?.path.joined(separator: "/") ?? "" }
@@ -63,10 +66,8 @@ struct GradeRow {
 
     var remark: String {
         let count = min(submission.files.count, GradeRow.filesMax)
-        return [mark.remark, mark.doubt, submission.doubt, count > 1 ? "the best of \(count) files" : ""].filter {
-            !$0.isEmpty
-        }
-        .joined(separator: "; ")
+        let choice = count > 1 ? "the best of \(count) files" : ""
+        return [mark.remark, mark.doubt, submission.doubt, choice].filter { !$0.isEmpty }.joined(separator: "; ")
     }
 
     /// The points that go into the course's system; `nil` if the teacher must decide.

@@ -10,7 +10,8 @@ struct Mark: Codable, Sendable {
     var points: [Bool] = []
     /// The reason in one line, if the points don't show it.
     var remark = ""
-    /// Why the teacher must decide the grade; empty if the points can be imported.
+    /// Why the teacher must decide the grade; empty if the points can be imported. A stored mark without this
+    /// field isn't decoded, so its script is played again.
     var doubt = ""
     /// The feedback for the student.
     var lines: [String] = []
@@ -41,9 +42,9 @@ struct Mark: Codable, Sendable {
         (points, lines) = (assessment.points, assessment.lines)
         doubt = otherVariant ?? doubts.unannouncedOffence(in: script) ?? doubts.misleadingPoints(in: assessment) ?? ""
         // A script that stops at a line would stop for any task.
-        guard !assessment.isPassed, otherVariant == nil, assessment.failedSeed == nil || assessment.error == nil,
-            let other = Mark.otherTask(solvedBy: text, besides: task)
-        else { return }
+        let hasOwnError = assessment.failedSeed != nil && assessment.error != nil
+        let maySolveOtherTask = !assessment.isPassed && otherVariant == nil && !hasOwnError
+        guard maySolveOtherTask, let other = Mark.otherTask(solvedBy: text, besides: task) else { return }
         remark = other
         lines += ["Is this the right file? \(other.prefix(1).uppercased() + other.dropFirst())."]
     }

@@ -189,11 +189,14 @@ struct Examine: ParsableCommand {
         if reused.count < earlier.count {
             Console.report("\(command.text) is examined again: if it hasn't changed, --unchanged reuses its results")
         } else if !reused.isEmpty {
-            let isNewer = reused.contains { $0.version != command.version } && !confinement.isContainer
+            let version = command.version
+            let isNewer = !confinement.isContainer && reused.contains { $0.version != version }
             Console.report(
                 "\(command.text) keeps its earlier results for \(reused.count) of \(questions.count) scenarios"
                     + (isNewer ? ", although its files have changed: examine it without --unchanged" : ""))
         }
+        // A sandbox's copy is needed only if a scenario is left to play.
+        guard reused.count < questions.count else { return try reused.forEach(handle) }
         try confinement.run(command) { command in
             var examination = Examination(command, signals, folder, seed: timeSeed, given)
             for question in questions {
