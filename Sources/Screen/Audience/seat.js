@@ -78,6 +78,9 @@ function showSeat(look, role, detail) {
 
 function showNode({hardState, memory, log}, status) {
   const {role, leader, commit} = memory
+  // As on the projector, each term has a colour.
+  const inks = ['pink', 'sky', 'orange', 'green', 'purple', 'yellow', 'teal', 'lime']
+  $('seat').style.setProperty('--term', `var(--${hardState.term ? inks[hardState.term % inks.length] : 'plain'})`)
   if (status !== 'running') showSeat(status, status.toUpperCase(), `The lecturer has ${status === 'down' ? 'stopped' : 'paused'} this node.`)
   else if (role === 'follower') showSeat(role, leader ? `follows ${leader}` : 'no leader', `term ${hardState.term}`)
   else showSeat(role, role.toUpperCase(), `term ${hardState.term}`)
