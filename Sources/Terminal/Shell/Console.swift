@@ -19,9 +19,6 @@ package enum Console {
     /// Prints one line in the same way.
     package static func print(_ line: String) { print([line]) }
 
-    /// Prints the heading of a table, but only on a terminal, because other programs read the rows alone.
-    package static func print(heading: String) { if isatty(STDOUT_FILENO) == 1 { print(heading) } }
-
     /// Passes on the lines that are still in the buffer.
     ///
     /// - Throws: An ``Interruption`` if no program reads them any more, or ``WriteError`` if output was lost.

@@ -21,32 +21,45 @@ struct Check: ParsableCommand {
         let trace = try TraceReader.read(file) { audit.check($0.kind, sequence: $0.sequence) }
         audit.finish()
         let all = audit.earlierFindings + audit.findings
-        for property in Property.allCases {
+        let rows = Property.allCases.flatMap { property in
             let findings = all.filter { $0.property == property }
-            Console.print("\(property.rawValue)  \(findings.isEmpty ? audit.sentence(on: property) : "BROKEN")")
-            for finding in findings { Console.print("  event \(finding.sequence): \(finding.sentence)") }
+            let verdict = findings.isEmpty ? audit.sentence(on: property) : "BROKEN"
+            return [Console.Row(property.rawValue, verdict, isFailure: !findings.isEmpty)]
+                + findings.map { Console.Row("", "event \($0.sequence): \($0.sentence)", isFailure: true) }
         }
-        Console.print("checked: \(trace.count) events, \(audit.clients.checked) results of clients")
+        Console.print(list: rows)
+        Console.print(sentence: "checked: \(trace.count) events, \(audit.clients.checked) results of clients")
         if audit.safety.unchecked > 0 {
-            Console.print("not checked: \(audit.safety.unchecked) events that depend on missing or very old ones")
+            Console.print(
+                sentence: "not checked: \(audit.safety.unchecked) events that depend on missing or very old ones")
         }
         if audit.clients.unchecked > 0 {
             let reason =
                 audit.isMidway
                 ? "on keys that were written before the trace began"
                 : audit.isFromOutside ? "by other clients" : "with too many concurrent calls"
-            Console.print("not checked: \(audit.clients.unchecked) calls on several keys, or \(reason)")
+            Console.print(sentence: "not checked: \(audit.clients.unchecked) calls on several keys, or \(reason)")
         }
         if trace.missing > 0 {
-            Console.print("not checked: \(trace.missing) events missing from the trace, and what depends on them")
+            Console.print(
+                sentence: "not checked: \(trace.missing) events missing from the trace, and what depends on them")
         }
-        if let cut = trace.cut { Console.print("not checked: \(cut)") }
+        if let cut = trace.cut { Console.print(sentence: "not checked: \(cut)") }
+        Console.print(conclusion: audit.conclusion(broken: Set(all.map(\.property)).count), isFailure: !all.isEmpty)
         if !all.isEmpty { throw ExitCode(1) }
         if audit.isUndecided { throw ExitCode(3) }
     }
 }
 
 extension Audit {
+    /// The verdict on the whole trace, given the number of broken properties.
+    fileprivate func conclusion(broken count: Int) -> String {
+        if count > 0 {
+            return count == 1 ? "Verdict: 1 property is BROKEN." : "Verdict: \(count) properties are BROKEN."
+        }
+        return isUndecided ? "Verdict: linearizability is undecided." : "Verdict: nothing that was checked is broken."
+    }
+
     /// The verdict on a property that wasn't found broken.
     fileprivate func sentence(on property: Property) -> String {
         if isMidway { return "unknown: the cluster ran before the trace began" }

@@ -9,9 +9,7 @@ struct Rules: ParsableCommand {
         abstract: "List the safety rules of Raft.")
 
     func run() {
-        Console.print(heading: "rule  meaning")
-        for line in RuleLine.allCases {
-            if let rule = line.rule { Console.print("\(rule.name)  \(line.sentence)") }
-        }
+        let rows = RuleLine.allCases.compactMap { line in line.rule.map { Console.Row($0.name, line.sentence) } }
+        Console.print(list: rows, heading: .init("rule", "meaning"))
     }
 }

@@ -33,7 +33,7 @@ struct FAQ: DashboardCommand {
         IgnoredOptions(allBut: "--plain", because: "only a question's number opens the dashboard").report()
         let questions = FrequentQuestion.matching(query)
         guard !questions.isEmpty else { throw Failure("no question has these words: raft-tui faq lists them all") }
-        Console.print(heading: "number  question (raft-tui faq NUMBER shows the answer)")
-        for question in questions { Console.print("\(question.number)  \(question.text)") }
+        let heading = Console.Row("number", "question (raft-tui faq NUMBER shows the answer)")
+        Console.print(list: questions.map { Console.Row("\($0.number)", $0.text) }, heading: heading)
     }
 }

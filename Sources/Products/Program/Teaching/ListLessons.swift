@@ -8,15 +8,15 @@ struct ListLessons: ParsableCommand {
         commandName: "lessons", abstract: "List the lessons.")
 
     func run() {
-        Console.print(heading: "lesson  what it shows")
         let (onEtcd, onPrograms) = (Set(Lesson.onEtcd.map(\.name)), Set(Lesson.onPrograms.map(\.name)))
-        for lesson in Lesson.all {
+        let rows = Lesson.all.map { lesson in
             let others =
                 (onEtcd.contains(lesson.name) ? ["etcd"] : [])
                 + (onPrograms.contains(lesson.name) ? ["your own program"] : [])
             let note = others.isEmpty ? "" : " (also with --on \(others.joined(separator: " or ")))"
-            Console.print("\(lesson.name)  \(lesson.title)\(note)")
+            return Console.Row(lesson.name, lesson.title + note)
         }
-        Console.print(heading: "The course also has exercises, stories and tasks: start raft-tui, and press s.")
+        Console.print(list: rows, heading: .init("lesson", "what it shows"))
+        Console.print(conclusion: "The course also has exercises, stories and tasks: start raft-tui, and press s.")
     }
 }

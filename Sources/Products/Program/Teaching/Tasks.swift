@@ -31,9 +31,9 @@ struct Tasks: ParsableCommand {
     func run() throws {
         if let task { return try print(ChosenTask(task, variant)) }
         IgnoredOptions("--page", because: "the list has no links").report()
-        Console.print(heading: "task  what to build")
-        for task in HomeworkTask.all { Console.print("\(task.name)  \(try task.script().title ?? "")") }
-        Console.print(heading: "To solve one in the dashboard: raft-tui lesson two-down")
+        let rows = try HomeworkTask.all.map { Console.Row($0.name, try $0.script().title ?? "") }
+        Console.print(list: rows, heading: .init("task", "what to build"))
+        Console.print(conclusion: "To solve one in the dashboard: raft-tui lesson two-down")
     }
 
     private func print(_ task: ChosenTask) throws {
