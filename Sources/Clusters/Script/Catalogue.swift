@@ -59,10 +59,13 @@ package enum Catalogue {
     /// Returns the help of the command with which `line` begins; `nil` if there is no such command.
     package static func entry(for line: String) -> HelpEntry? {
         // With arguments, `store` means `set`.
-        let word = String(line.split(separator: " ").first ?? "").lowercased()
+        let words = line.split(separator: " ")
+        let word = String(words.first ?? "").lowercased()
         let name = line == "store" ? line : Vocabulary.spelling(of: word) ?? Vocabulary.name(of: word)
-        let entries = (commands + [prompt, scripts]).flatMap { $0.entries }
-        return entries.first { $0.names.first == name }
+        let entries = (commands + [prompt, scripts]).flatMap { $0.entries }.filter { $0.names.first == name }
+        // Most options have an entry of their own.
+        let start = words.prefix(2).joined(separator: " ") + " "
+        return entries.first { $0.form.hasPrefix(start) } ?? entries.first
     }
 }
 

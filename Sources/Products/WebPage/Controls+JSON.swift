@@ -54,11 +54,13 @@ extension Screen {
 extension JSON {
     init(buttons: [Button]) {
         self.init(
-            list: buttons.map {
-                JSON(fields: [
-                    "name": JSON($0.name), "effect": JSON($0.effect), "action": $0.action.map { JSON($0) },
-                    "line": $0.command.map { JSON($0.description) }, "isEnabled": JSON($0.isEnabled),
-                    "isPrimary": JSON($0.isPrimary),
+            list: buttons.map { button in
+                let argument = button.argument.isEmpty ? "" : " " + button.argument
+                return JSON(fields: [
+                    "name": JSON(button.name), "effect": JSON(button.effect),
+                    "action": button.action.map { JSON($0.rawValue + argument) },
+                    "line": button.command.map { JSON($0.description) }, "isEnabled": JSON(button.isEnabled),
+                    "isPrimary": JSON(button.isPrimary),
                 ])
             })
     }

@@ -192,7 +192,7 @@ final class PageSession: EffectRunner {
         case .screen(.summary(let name)): download(try SummaryFile(model.moment).html(), as: name)
         case .screen(.record): throw CommandError("a browser can't record: use raft-tui in a terminal")
         case .screen(.audience(.open)):
-            update(.action("close"))
+            update(.action(.close))
             throw CommandError("a browser can't serve an audience: press L, and send them the link")
         case .screen(.keepProgress(let line)): frames.progress.append(line)
         case .screen(.audience), .screen(.remember): break

@@ -71,14 +71,17 @@ struct Requests {
         case .key where isLinkKey(text), .typed where isLinkKey(text): session?.frames.requestLink()
         case .ownPlay: return session?.ownPlay.map { JSON($0) }
         case .resume: play = text
-        case .close: for _ in 0..<(session?.model.screen.openCount ?? 0) { session?.update(.action("close")) }
+        case .close: for _ in 0..<(session?.model.screen.openCount ?? 0) { session?.update(.action(.close)) }
         case .message:
             guard let moment = session?.model.moment, let number = UInt64(text),
                 let (title, lines, message) = MessagePages(moment: moment).excerpt(of: number)
             else { return nil }
             let buttons = JSON(buttons: moment.buttons(forMessage: number, from: message.from, to: message.to))
             return JSON(fields: ["title": JSON(title), "lines": JSON(strings: lines), "buttons": buttons])
-        case .action: session?.update(.action(text))
+        case .action:
+            let name = text.prefix { $0 != " " }
+            guard let id = ActionID(rawValue: String(name)) else { break }
+            session?.update(.action(id, argument: String(text.dropFirst(name.count + 1))))
         case .key: if let key = Key(named: text) { press([key]) }
         case .typed: if let key = Key(named: text) { session?.update(.typed(key, at: RealTime.now)) }
         // A phone's keyboard edits the line by itself, so the page sends all of it.

@@ -70,9 +70,9 @@ package struct FuturesPicture: Sendable {
             rows[voter].isVoteGranted = refusal == nil && !board.rows[voter].isDown
             rows[voter].vote =
                 switch refusal {
-                case _ where board.rows[voter].isDown: ["no: it is down", "down"]
+                case _ where board.rows[voter].isDown: ["not while down", "down"]
                 case .laterTerm: ["no: later last term", "no"]
-                case .longerLog: ["no: longer log", "no"]
+                case .longerLog: ["no: log is longer", "no"]
                 case nil: ["yes"]
                 }
         }

@@ -83,11 +83,9 @@ extension Moment {
     }
 
     /// The lesson and the step that Page Down starts after a lesson has ended: the next lesson, or the same step again.
-    package var continuation: (place: Bookmark, title: String)? {
-        !run.viewport.canScrollOn && run.past == nil ? wayBack : nil
-    }
+    package var continuation: (place: Bookmark, title: String)? { run.past == nil ? wayBack : nil }
 
-    /// The same, also while Page Down has another meaning.
+    /// The same, also in the past.
     package var wayBack: (place: Bookmark, title: String)? {
         guard let ended = run.ended, activity.isFreeUse else { return nil }
         if plan.origin == nil, ended.isFinished, let next = plan.part(after: ended.name) {

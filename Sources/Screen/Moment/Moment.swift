@@ -155,8 +155,10 @@ package final class Moment: Sendable {
         return diagram
     }
 
-    package var viewpoint: Viewpoint? {
-        Viewpoint(of: run.viewport.selected, clusterState, run.shownRecent, run.chronicle.timeline.window, now: run.now)
+    package var viewpoint: Viewpoint? { viewpoint(of: selected) }
+
+    package func viewpoint(of node: NodeID) -> Viewpoint? {
+        Viewpoint(of: node, clusterState, run.shownRecent, run.chronicle.timeline.window, now: run.now)
     }
 
     /// Returns the time between a decision and the moment on the screen.

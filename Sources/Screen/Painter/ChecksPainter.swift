@@ -1,3 +1,4 @@
+import Basics
 import Canvas
 import Picture
 import RaftCore
@@ -10,13 +11,16 @@ package struct ChecksPainter {
     private let checks: Checks
     private let age: Interval
     private let picture: Picture
+    private let names: NodeNames
     private let isASCII: Bool
 
     /// The width of the column of answers.
     private static let answerWidth = 10
 
     /// - Parameter age: The time between the decision and the picture.
-    package init(_ checks: Checks, age: Interval, above picture: Picture, isASCII: Bool) {
+    package init(_ checks: Checks, age: Interval, above picture: Picture, names: NodeNames = NodeNames(), isASCII: Bool)
+    {
+        self.names = names
         self.age = age
         self.checks = checks
         self.picture = picture
@@ -26,7 +30,7 @@ package struct ChecksPainter {
     package func paint(_ size: Size) -> Canvas {
         var canvas = Canvas(size)
         let logRows = picture.cards.count + 1
-        let blocks = ChecksPainter.blocks(of: checks, columns: size.columns - 2)
+        let blocks = blocks(fitting: size)
         let count = blocks.reduce(0) { $0 + $1.count }
         let hasLogs = count + logRows <= size.rows
         let room = size.rows - (hasLogs ? logRows : 0) - count
@@ -41,7 +45,7 @@ package struct ChecksPainter {
             if room >= blocks.count || room >= 3 && (index == 0 || index == blocks.count - 2) { row += 1 }
         }
         let ago = "\(age.inWords) ago"
-        if age >= .milliseconds(1), checks.title.width + ago.width + 4 <= size.columns {
+        if age >= .milliseconds(1), names.put(into: checks.title).width + ago.width + 4 <= size.columns {
             canvas.writeRight(ago, row: 0, before: size.columns - 1, style: .faint)
         }
         guard hasLogs else { return canvas }
@@ -53,21 +57,33 @@ package struct ChecksPainter {
         return canvas
     }
 
-    /// Returns the rows of the title, of each step, and of the outcome.
-    package static func blocks(of checks: Checks, columns: Int) -> [[Line]] {
-        func block(_ text: String, _ style: Style) -> [Line] {
-            Glyph.wrapped(text, columns: columns).map { [(text: $0, style: style)] }
+    /// Leaves out the first steps if they don't all fit, because the last step and the outcome say the most.
+    private func blocks(fitting size: Size) -> [[Line]] {
+        let all = ChecksPainter.blocks(of: checks, columns: size.columns - 2, names: names)
+        func blocks(without count: Int) -> [[Line]] {
+            guard count > 0 else { return all }
+            let note = "\(count) more \(count.word("check needs", "checks need")) a taller window."
+            return [all[0], [[(text: note, style: .faint)]]] + all.dropFirst(1 + count)
         }
-        return [block(checks.title, Style(Ink(checks.term), isBold: true))]
-            + checks.steps.map { lines(of: $0, columns: columns) } + [block(checks.outcome, .plain.bold)]
+        let omitted = checks.steps.indices.first { blocks(without: $0).joined().count <= size.rows }
+        return blocks(without: omitted ?? checks.steps.count)
     }
 
-    private static func lines(of step: Checks.Step, columns: Int) -> [Line] {
+    /// Returns the rows of the title, of each step, and of the outcome.
+    package static func blocks(of checks: Checks, columns: Int, names: NodeNames = NodeNames()) -> [[Line]] {
+        func block(_ text: String, _ style: Style) -> [Line] {
+            Glyph.wrapped(names.put(into: text), columns: columns).map { [(text: $0, style: style)] }
+        }
+        return [block(checks.title, Style(Ink(checks.term), isBold: true))]
+            + checks.steps.map { lines(of: $0, columns: columns, names) } + [block(checks.outcome, .plain.bold)]
+    }
+
+    private static func lines(of step: Checks.Step, columns: Int, _ names: NodeNames) -> [Line] {
         let width = columns - answerWidth
         let isDecisive = step.answer == .no || step.answer == .skipped
         let style: Style = step.answer == .skipped ? .fault : isDecisive ? .plain.bold : .plain
-        let texts = Glyph.wrapped(step.text, columns: width)
-        let details = Glyph.wrapped(step.detail, columns: width)
+        let texts = Glyph.wrapped(names.put(into: step.text), columns: width)
+        let details = Glyph.wrapped(names.put(into: step.detail), columns: width)
         let indent = (text: String(repeating: " ", count: answerWidth), style: Style.plain)
         var lines: [Line] = texts.map { [indent, (text: $0, style: style)] }
         let answer = step.answer.word.centred(in: answerWidth - 1)

@@ -6,9 +6,11 @@ import RaftCore
 package struct ViewpointPainter {
     private let view: Viewpoint
     private let sizeClass: SizeClass
+    private let names: NodeNames
     private let isASCII: Bool
 
-    package init(_ view: Viewpoint, sizeClass: SizeClass, isASCII: Bool) {
+    package init(_ view: Viewpoint, sizeClass: SizeClass, names: NodeNames = NodeNames(), isASCII: Bool) {
+        self.names = names
         self.sizeClass = sizeClass
         self.view = view
         self.isASCII = isASCII
@@ -17,19 +19,33 @@ package struct ViewpointPainter {
     package func paint(_ size: Size) -> Canvas {
         var canvas = Canvas(size)
         var rest = Rect(row: 0, column: 0, size: size)
-        let sentence = Glyph.wrapped(view.sentence, columns: size.columns - 2)
+        let sentence = Glyph.wrapped(names.put(into: view.sentence), columns: size.columns - 2)
         let top = rest.takeTop(sentence.count)
         for (row, line) in zip(top.rows, sentence) { canvas.write(line, row: row, column: 1, style: .plain.bold) }
         let count = max(1, view.peers.count)
         let logHeight = rest.size.rows >= 3 * count + 6 && sizeClass >= .standard ? 2 : 1
         let doubtRows = rest.size.rows >= count + 4 ? (sizeClass == .narrow ? 2 : 1) : 0
         drawPeers(in: rest.takeTop(max(0, rest.size.rows - 1 - logHeight - doubtRows)), on: &canvas)
-        for (row, line) in zip(rest.takeTop(doubtRows).rows, Glyph.wrapped(view.doubt, columns: size.columns - 2)) {
+        for (row, line) in zip(
+            rest.takeTop(doubtRows).rows, Glyph.wrapped(names.put(into: view.doubt), columns: size.columns - 2))
+        {
             canvas.write(line, row: row, column: 1)
         }
         var options = Painter.Options()
         options.isASCII = isASCII
         LogTablePainter.draw(view.logs, [view.card], in: rest, rowHeight: logHeight, options, on: &canvas)
+        return canvas
+    }
+
+    /// Returns only the node's tile, with its log beside it.
+    package func paintTileAndLog(columns: Int) -> Canvas {
+        var canvas = Canvas(Size(rows: TilePainter.rows, columns: columns))
+        var rest = Rect(row: 0, column: 1, rows: TilePainter.rows, columns: columns - 2)
+        TilePainter(view.card, isSelected: false, isASCII: isASCII).draw(
+            at: rest.takeLeft(sizeClass.tileWidth), on: &canvas)
+        var options = Painter.Options()
+        options.isASCII = isASCII
+        LogTablePainter(view.logs, [view.card], in: rest, options, hasCommits: false).draw(on: &canvas)
         return canvas
     }
 
@@ -65,7 +81,10 @@ package struct ViewpointPainter {
 
     private func draw(_ peer: Viewpoint.Peer, row: Int, column: Int, hasTwoRows: Bool, on canvas: inout Canvas) {
         let name = Style(peer.isSilent ? .grey : .plain, isBold: true).filled
-        let start = canvas.write(" \(peer.id)\(peer.isSilent ? "?" : " ")", row: row, column: column, style: name) + 1
+        let start =
+            canvas.write(
+                " \(names.put(into: "\(peer.id)"))\(peer.isSilent ? "?" : " ")", row: row, column: column, style: name)
+            + 1
         let room = canvas.size.columns - start
         let end = canvas.write(peer.contact.words, row: row, column: start, style: peer.isSilent ? .plain.bold : .plain)
         let last = peer.lastMessage.map { "last message: \($0)" }

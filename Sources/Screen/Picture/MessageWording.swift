@@ -50,8 +50,8 @@ struct MessageWording {
                 "got \(sender?.log.entry(at: match).flatMap { isNamed($0) ? $0.name : nil } ?? "\(match)")"
             ]
         }
-        if message.isPreVote == true, message.kind == .voteRequest { return ["pre-vote?"] }
-        if message.isPreVote == true, message.isGranted == true { return ["yes"] }
+        if message.isPreVote == true, message.kind == .voteRequest { return ["can I win?"] }
+        if message.isPreVote == true, message.isGranted == true { return ["you can"] }
         return switch content {
         case .heartbeat: ["heartbeat", "beat"]
         case .acknowledgement: ["ok"]

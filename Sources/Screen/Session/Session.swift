@@ -193,8 +193,8 @@ package final class Session: @MainActor EffectRunner {
         }
         if let remark = options.remark { update(.done(remark)) }
         if let file = options.recordingPath { execute(.screen(.record(file))) }
-        if options.listsCourse { update(.action("lessons")) }
-        if options.opensAudience { update(.action("audience")) }
+        if options.listsCourse { update(.action(.offerLessons)) }
+        if options.opensAudience { update(.action(.audience)) }
         if options.wantsPhones, stage.presenter == nil || isAboutPhones { tryOpening(.phones) }
     }
 

@@ -90,8 +90,8 @@ struct FuturesView: View {
 
     private func draw(_ log: FuturesPicture.Row, at row: Int, on canvas: inout Canvas) {
         let (disk, isChosen) = (log.disk, log.node == picture.candidate)
-        if isChosen { canvas.write(symbols.selection, row: row, column: 0, style: .plain.bold) }
-        canvas.write("\(log.node)", row: row, column: 1, style: isChosen ? .plain.bold.filled : .plain.bold)
+        defer { if isChosen { Frame.select(row: row, columns: area.columns, on: &canvas) } }
+        canvas.write("\(log.node)", row: row, column: 1, style: .plain.bold)
         canvas.write(disk.name ?? "", row: row, column: 4)
         if disk.isDown {
             canvas.write("down", row: row, column: firstColumn - 6, style: Style(.red))

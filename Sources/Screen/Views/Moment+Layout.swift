@@ -34,11 +34,8 @@ extension Moment {
     /// The size of the area that a list covers.
     package var body: Size { layout.body.size }
 
-    /// True if the keys need two rows. A lens in a lesson has only the lesson's keys.
-    package var hasSecondKeyRow: Bool {
-        let hasLensKeys = lens == .futures || lens != nil && !activity.isScript
-        return !display.hasButtons && (hasLensKeys || activity.isTask)
-    }
+    /// True if the keys need two rows, as a task's moves do.
+    package var hasSecondKeyRow: Bool { !display.hasButtons && activity.isTask && lens == nil }
 
     /// True if the screen has the console. A browser draws the console itself.
     package var showsConsole: Bool { hasConsole && !display.hasButtons }

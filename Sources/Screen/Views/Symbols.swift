@@ -10,7 +10,6 @@ package struct Symbols {
 
     var separator: String { isASCII ? "|" : "│" }
     package var nextMark: String { isASCII ? ">" : "▸" }
-    package var atWork: String { isASCII ? "*" : "●" }
     package var selection: String { isASCII ? ">" : "›" }
     package var arrow: String { isASCII ? "->" : "→" }
     package var tick: String { isASCII ? "ok" : "✓" }

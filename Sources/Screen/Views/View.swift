@@ -29,11 +29,4 @@ extension Moment {
 
     /// Whether the terminal has the minimum size.
     package var isLargeEnough: Bool { size.holds(SizeClass.leastSize) }
-
-    /// Returns an empty page with its frame.
-    package func framed(_ size: Size, title: String, note: String = "") -> Canvas {
-        var canvas = Canvas(size)
-        canvas.frame(title: title, note: note)
-        return canvas
-    }
 }

@@ -10,7 +10,7 @@ extension JSON {
 
     /// The diagram with the terminal's columns, so that both keep the same order and the same room for labels.
     init(_ diagram: TimeDiagram) {
-        let columns = TimeColumns(diagram, slant: 6)
+        let columns = TimeColumns(diagram, isRoomy: true)
         let offset = max(0, columns.end - JSON.columnsMax)
         let width = columns.end - offset
         func column(_ moment: TimeDiagram.Moment?) -> Int { moment.map { columns[$0] - offset } ?? width }
@@ -24,13 +24,15 @@ extension JSON {
                 })
         }
         let lanes = diagram.lanes.map { lane in
-            let ends = lane.phases.dropFirst().map { column($0.start) } + [width]
-            let phases = zip(lane.phases, ends).filter { $1 > 0 && $0.role != .unknown }.map { phase, end in
+            let marked = columns.phases(of: lane).map { $0.phase }
+            let ends = marked.dropFirst().map { column($0.start) } + [width]
+            let phases = zip(marked, ends).filter { $1 > 0 && $0.role != .unknown }.map { phase, end in
                 JSON(phase, start: column(phase.start), end: end)
             }
             return JSON(fields: [
                 "name": JSON(lane.node), "alias": diagram.names[lane.node].map { JSON($0) },
                 "phases": JSON(list: phases), "labels": labels(on: .node(lane.node)),
+                "tallies": labels(on: .tallies(lane.node)),
             ])
         }
         let calls = diagram.calls.filter { column($0.end) >= 0 }
@@ -41,7 +43,7 @@ extension JSON {
         let clients = tracks.map { track in
             let own = calls.filter { columns.tracks[$0.start.index] == track }
             return JSON(fields: [
-                "name": JSON(own[0].client), "labels": labels(on: track),
+                "name": JSON(own[0].clientName), "labels": labels(on: track),
                 "calls": JSON(list: own.map { JSON($0, start: column($0.start), end: column($0.end)) }),
             ])
         }
@@ -66,8 +68,8 @@ extension JSON {
             case .paused, .down, .halted: "faulty"
             }
         self.init(fields: [
-            "start": JSON(start), "end": JSON(end), "look": JSON(look), "ink": JSON(inkOf: phase.term),
-            "words": JSON(strings: phase.words),
+            "start": JSON(start), "end": JSON(end), "look": JSON(look),
+            "ink": phase.role == .follower ? JSON("plain") : JSON(inkOf: phase.term),
         ])
     }
 
@@ -81,7 +83,7 @@ extension JSON {
     private init(_ arrow: TimeDiagram.Arrow, start: Int, end: Int) {
         self.init(fields: [
             "from": JSON(arrow.from), "to": JSON(arrow.to), "start": JSON(start), "end": JSON(end),
-            "ink": arrow.isAnswer ? JSON("plain") : JSON(inkOf: arrow.term),
+            "ink": arrow.isAnswer ? JSON("plain") : JSON(inkOf: arrow.term), "isAnswer": JSON(arrow.isAnswer),
             "fate": JSON(arrow.end == nil ? "travelling" : arrow.isLost ? "lost" : "arrived"),
         ])
     }

@@ -34,9 +34,9 @@ extension Canvas {
     /// ASCII characters, each with the signs that it stands for. Signs with different meanings must not share one, unless
     /// their neighbours tell them apart.
     private static let signsByLikeness: KeyValuePairs<String, String> = [
-        ">": "→»≥►›▸", "<": "«≤◄‹", "^": "▲↑", "v": "▼", "-": "–—─", "=": "←‖━", "~": "…≈",
+        ">": "→»≥►›▸", "<": "«≤◄‹", "^": "▲↑", "v": "▼", "-": "–—─", "=": "←‖━═", "~": "…≈",
         "|": "│┃┫", ":": "╎", ";": "░", "H": "║", "/": "╱▒", ".": "·╌", "_": "▏▁▂▃",
-        "+": "╭╮╰╯┴▷◁△▽", "#": "▌▐▖▗▘▝", "X": "█▀▄▅▆▇", "%": "≠", "F": "■", "R": "□", "*": "★", "@": "●",
+        "+": "╭╮╰╯├┤┬┴┼▷◁△▽", "#": "▌▐▖▗▘▝", "X": "█▀▄▅▆▇", "%": "≠", "F": "■", "R": "□", "*": "★", "@": "●",
         "y": "✓", "n": "✗", "x": "×✕", "o": "○•œ", "S": "§", "s": "ß", "a": "æ", "A": "Æ", "O": "Œ",
     ]
 }

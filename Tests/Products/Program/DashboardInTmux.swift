@@ -286,9 +286,9 @@ struct DashboardInTmux {
         try tmux.type(":set x 1\n", until: "set x 1: ok")
         try tmux.resize(columns: 90, rows: 30)
         try tmux.wait("the new size") { $0.split(separator: "\n").contains { $0.count > 85 } }
-        try tmux.type(":record off\n", until: "recording saved to")
+        try tmux.type(":record off\n", until: "Recording saved to")
         try tmux.type(":record /dev/full\n", until: "write /dev/full")
-        try tmux.type(":save \(script)\n", until: "saved to")
+        try tmux.type(":save \(script)\n", until: "Saved to")
         try tmux.type("q")
         let lines = try String(contentsOfFile: cast, encoding: .utf8).split(separator: "\n")
         #expect(lines.first?.hasPrefix(#"{"version":2,"width":80,"height":24,"#) == true)
@@ -306,7 +306,7 @@ struct DashboardInTmux {
         try tmux.shell("mkfifo \(tmux.homePath)/pipe")
         _ = try start(tmux, "--nodes 3 --speed 1")
         try tmux.type(":record ~/one.cast\n", until: "recording to \(tmux.homePath)/one.cast")
-        try tmux.type(":record ~/two.cast\n", until: "saved to \(tmux.homePath)/one.cast; ")
+        try tmux.type(":record ~/two.cast\n", until: "Saved to \(tmux.homePath)/one.cast; ")
         for command in ["record", "save", "screenshot"] {
             try tmux.type(":\(command) ~/pipe\n", until: "/pipe is not")
             try tmux.type(":set x \(command)\n", until: "set x \(command): ok")

@@ -127,11 +127,11 @@ struct KeepingInTmux {
         try startAndWrite("1", "-n 1 --data-dir ~/d")
         try quit()
         try start("--resume")
-        #expect(try tmux.wait(for: "your cluster is back").contains("safe ✓"))
+        #expect(try tmux.wait(for: "Your cluster is back").contains("safe ✓"))
         try quit()
         try Program.run(["run", "-", "--data-dir", tmux.homePath + "/d"], input: "set other 2\n")
         try start("--resume")
-        #expect(try tmux.wait(for: "your cluster is back").contains("safe ?"))
+        #expect(try tmux.wait(for: "Your cluster is back").contains("safe ?"))
     }
 
     @Test("while others hold all files, a reset and the audience's page are refused, and the run is saved", .long)
@@ -156,7 +156,7 @@ struct KeepingInTmux {
         try tmux.type(":free-timer 2 3\n", until: "NOT SAFE")
         try quit()
         try start("--resume")
-        try tmux.wait { $0.contains("your cluster is back") && $0.contains("NOT SAFE") }
+        try tmux.wait { $0.contains("Your cluster is back") && $0.contains("NOT SAFE") }
         try quit()
         try start("--data-dir ~/d")
         #expect(try tmux.wait(for: "★ leader").contains("safe ?"))
@@ -166,7 +166,7 @@ struct KeepingInTmux {
     func releasedVerdict() throws {
         let file = Released.eleventh.directory + "/last-run-broken.json.gz"
         try start("--resume", after: "mkdir -p ~/state/raft-tui; gzip -dc '\(file)' > ~/state/raft-tui/last-run;")
-        #expect(try tmux.wait(for: "your cluster is back").contains("safe ?"))
+        #expect(try tmux.wait(for: "Your cluster is back").contains("safe ?"))
     }
 
     @Test(
@@ -216,7 +216,7 @@ struct KeepingInTmux {
         let code = try address()
         #expect(try listeners().contains(/(0\.0\.0\.0|\*|\[::\]):\d/))
         try tmux.type("q", until: "raft-tui --resume --share --audience")
-        try tmux.shell("clear; \(Program.path) --resume", until: "your cluster is back")
+        try tmux.shell("clear; \(Program.path) --resume", until: "Your cluster is back")
         try tmux.wait("the HTTP server") { _ in try listeners().contains(":\(port) ") }
         #expect(try !listeners().contains(/(0\.0\.0\.0|\*|\[::\]):\d/))
         try tmux.type("q", until: "raft-tui --resume\n")

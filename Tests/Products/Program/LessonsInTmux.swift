@@ -150,9 +150,9 @@ struct LessonsInTmux {
         try script.write(toFile: tmux.homePath + "/own.raft", atomically: true, encoding: .utf8)
         try tmux.shell("\(Program.path) play \(tmux.homePath)/own.raft --speed 1", until: "First.")
         try tmux.press("PageDown", until: "Second.")
-        try tmux.type("r", until: "press r again")
+        try tmux.type("r", until: "Press r again")
         try tmux.type("r")
-        try tmux.wait("the step again") { $0.contains("Second.") && waits($0) && !$0.contains("press r") }
+        try tmux.wait("the step again") { $0.contains("Second.") && waits($0) && !$0.contains("Press r") }
         try tmux.press("PageUp", until: "First.")
         try tmux.press("PageDown", until: "Second.")
         try tmux.press("PageDown", until: "The end.")

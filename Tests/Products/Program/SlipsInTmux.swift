@@ -25,12 +25,12 @@ struct SlipsInTmux {
         try tmux.type("s", until: "1 of 14 finished")
         try tmux.press("Tab", "Up", "Up", "Up", "Up", "Up", "Up", "Up", "Enter", until: "kill n4 and n5")
         try tmux.press("Enter", until: "of 4 goals")
-        try tmux.type(":timeout 1\n:kill 4 5\n=", until: "Solved!")
-        try tmux.type(":save ~/mine.raft\n", until: "saved to")
+        try tmux.type(":timeout 1\n:kill 4 5\n=", until: "SOLVED")
+        try tmux.type(":save ~/mine.raft\n", until: "Saved to")
         try tmux.type(":quit\n", until: "To continue where you were")
         try Program.run(["grade", "two-down", tmux.homePath + "/mine.raft"])
         try tmux.shell("clear; \(Program.path) --resume", until: "Task: A commit")
-        try tmux.press("Enter", until: "Solved!")
+        try tmux.press("Enter", until: "SOLVED")
         try tmux.press("s", "Home", until: "2 of 14 finished")
     }
 
@@ -94,7 +94,7 @@ struct SlipsInTmux {
         try tmux.type(":snapshot 1\n", until: "snapshot up to")
         try tmux.type(":wipe 1\n", until: "disk wiped")
         try tmux.type("q", until: "To continue where you were")
-        try tmux.shell("\(Program.path) --resume", until: "your cluster is back")
+        try tmux.shell("\(Program.path) --resume", until: "Your cluster is back")
         try tmux.type(":undo\n", until: "leader n1")
         try tmux.type(":get mine\n", until: "get mine: 7")
         try tmux.type(":reset\n:reset\n")
@@ -182,7 +182,7 @@ struct SlipsInTmux {
         try tmux.type(":undo\n", until: "links of n3 became 10 to 14 ms")
         try tmux.type(":undo\n", until: "The network was healed")
         try tmux.type(":undo\n", until: "n2 started again")
-        try tmux.type(":undo\n", until: "there is no fault to undo")
+        try tmux.type(":undo\n", until: "There is no fault to undo")
         try tmux.type(":thaw\n")
         try tmux.wait("the value on all nodes") { $0.ranges(of: "│       2").count == 5 }
     }
@@ -192,10 +192,12 @@ struct SlipsInTmux {
         let state = Released.seventh.directory + "/state"
         try Program.run(["grade", "first-write", state + "/task-first-write.raft"])
         try tmux.shell("mkdir ~/state; cp -R '\(state)' ~/state/raft-tui; \(Program.path) course")
-        try tmux.wait { screen in ["✓ task first-write", "✓ commit"].allSatisfy(screen.contains) }
+        try tmux.wait { screen in
+            ["✓ A write through a later leader", "✓ The moment of commit"].allSatisfy(screen.contains)
+        }
         try tmux.press("Tab", "Up", "Up", "Up", "Up", "Up", "Up", "Up", "Enter", until: "kill n4 and n5")
         try tmux.press("Enter", until: "n5 down")
-        try tmux.type(":kill 4\n=", until: "Solved!")
+        try tmux.type(":kill 4\n=", until: "SOLVED")
     }
 
     @Test(
@@ -204,15 +206,15 @@ struct SlipsInTmux {
     func releasedExercises() throws {
         let state = Released.eighth.directory + "/state"
         try tmux.shell("mkdir ~/state; cp -R '\(state)' ~/state/raft-tui; \(Program.path) course")
-        try tmux.wait(for: "✓ exercise vote-twice")
+        try tmux.wait(for: "✓ Break Raft: nodes may vote twice")
         try tmux.press("Escape", until: "q quit")
         try tmux.type(":lesson new-leader\n", until: "n1 leads. Kill it")
         try tmux.press("Enter", until: "2 of 3 goals")
-        try tmux.type("=", until: "Solved!")
+        try tmux.type("=", until: "SOLVED")
         try tmux.type(":lesson vote-twice\n", until: "This rule is off")
         try tmux.press("Enter", until: "n2 ★ LEADER")
         // The first undo takes back the only move, and the second restores the solution from before a reset.
-        try tmux.type("uu", until: "Solved!")
+        try tmux.type("uu", until: "SOLVED")
     }
 
     @Test("stories and tests that were finished in a released version keep their ticks")
@@ -227,14 +229,14 @@ struct SlipsInTmux {
         let state = Released.tenth.directory + "/state"
         try tmux.shell("mkdir ~/state; cp -R '\(state)' ~/state/raft-tui; \(Program.path) course")
         // The first attempt at this test has six right answers, the second has four, and the third is unfinished.
-        let marks = ["✓ test-elections", "(best: 6 of 7, at question 3)", "(review) Election"]
+        let marks = ["✓ Test on elections", "(best: 6 of 7, at question 3)", "comes to be (review)"]
         try tmux.wait { screen in marks.allSatisfy(screen.contains) }
-        try tmux.press("Tab", "Tab", "Tab", "Tab", until: "(best: 5 of 7) Test on clients")
-        #expect(try !tmux.screen.contains("✓ test-clients"))
+        try tmux.press("Tab", "Tab", "Tab", "Tab", until: "Test on clients (best: 5 of 7)")
+        #expect(try !tmux.screen.contains("✓ Test on clients"))
         try tmux.press("Escape", until: "q quit")
         try tmux.type(":lesson test-elections\n", until: "Test on elections, question 3")
         try tmux.type(":lesson add-twice\n", until: "This rule is off")
-        try tmux.press("Enter", until: "Solved!")
+        try tmux.press("Enter", until: "SOLVED")
     }
 
     @Test("a write that a node rejects doesn't replace the saved data")
@@ -252,7 +254,7 @@ struct SlipsInTmux {
         try startAndWrite("")
         try tmux.type(":loss 1-2 1%\n:loss 1-3 1%\n:kill 5\n", until: "n5 down")
         try tmux.type("q", until: "To continue where you were")
-        try tmux.shell("clear; \(Program.path) --resume", until: "your cluster is back")
+        try tmux.shell("clear; \(Program.path) --resume", until: "Your cluster is back")
         try tmux.type(":save ~/resumed.raft\n", until: "saved")
         try tmux.type("q", until: "To continue where you were")
         try tmux.shell("clear; grep ^loss ~/resumed.raft", until: "loss 1-3 1%")
@@ -270,7 +272,7 @@ struct SlipsInTmux {
         try startAndWrite("")
         try tmux.type(":kill 1 2 3\n", until: "no majority")
         try tmux.type("q", until: "To continue where you were")
-        try tmux.shell("\(Program.path) --resume", until: "your cluster is back")
+        try tmux.shell("\(Program.path) --resume", until: "Your cluster is back")
         try tmux.wait(for: "┫")
     }
 

@@ -1,6 +1,7 @@
 import Canvas
 import Effort
 import RaftEvents
+import Picture
 import Testing
 
 @testable import Dashboard
@@ -8,6 +9,8 @@ import Testing
 
 /// The table of actions, and the surfaces that show it.
 struct ActionTests {
+    private static let all: [Action] = Action.groups.flatMap(\.actions)
+
     private static let moments: [Moment] = {
         var replay = Stage(3).model
         replay.run.activity = .trace
@@ -17,23 +20,46 @@ struct ActionTests {
             model.run.activity = .task(task)
             return model.moment
         }
-        return View.allCases.map { $0.stage(rows: 24, columns: 80).model.moment } + [replay.moment] + tasks
+        let panes = Pane.allCases.map { pane in
+            var model = Stage(3).model
+            model.run.viewport.focus = pane
+            return model.moment
+        }
+        return View.allCases.map { $0.stage(rows: 24, columns: 80).model.moment } + [replay.moment] + tasks + panes
     }()
 
     @Test(
         "a surface lists exactly the actions that have a label for it", .long, arguments: Surface.allCases)
     func placement(surface: Surface) {
         let listed = Set(Self.moments.flatMap(surface.ids))
-        let labelled = Action.all.filter { $0.labels[surface] != nil }.map(\.id)
-        #expect(listed.symmetricDifference(labelled) == [])
+        let labelled = Self.all.filter { $0.labels[surface] != nil }.map(\.id)
+        // A pane's or a view's action also appears in the place of a listed one that has its key.
+        let keys = Set(Self.all.filter { listed.contains($0.id) }.flatMap(\.keys))
+        let standIns = Self.all.filter { action in
+            !Action.global.contains { $0.id == action.id } && !keys.isDisjoint(with: action.keys)
+        }
+        #expect(listed.subtracting(labelled) == [])
+        #expect(Set(labelled).subtracting(listed).subtracting(standIns.map(\.id)) == [])
     }
 
-    @Test("no two actions have the same ID, or the same key at the same moment", .long)
+    @Test("no two global actions, and no two of one pane or view, have the same ID or the same key at once", .long)
     func uniqueness() {
-        #expect(Action.byID.count == Action.all.count)
+        for actions in [Action.global, Action.inPanes, Action.inViews] + (KeyScope.panes + KeyScope.views).map(\.own) {
+            #expect(Set(actions.map { "\($0.id) \($0.argument)" }).count == actions.count)
+            for moment in Self.moments {
+                let keys = actions.filter { $0.exists(moment) }.flatMap(\.keys)
+                #expect(Dictionary(grouping: keys) { $0 }.filter { $1.count > 1 }.map(\.key) == [])
+            }
+        }
+    }
+
+    @Test("each key that the bar, a frame or the help names triggers the action of its label", .long)
+    func promises() {
         for moment in Self.moments {
-            let keys = Action.all.filter { $0.exists(moment) }.flatMap(\.keys)
-            #expect(Dictionary(grouping: keys) { $0 }.filter { $1.count > 1 }.map(\.key) == [])
+            for button in Surface.allCases.filter(\.namesKeys).flatMap({ $0.buttons(at: moment) }) {
+                guard let key = Key(named: button.name), button.action != nil else { continue }
+                #expect(Action.bound(to: key, at: moment)?.id == button.action, "\(button)")
+            }
         }
     }
 
@@ -44,7 +70,7 @@ struct ActionTests {
         let buttons = screen.buttons + (screen.isAnythingOpen ? [] : screen.allButtons.flatMap(\.buttons))
         for button in buttons where !button.name.isEmpty {
             var (clicked, pressed) = (stage, stage)
-            clicked.update(.action(try #require(button.action)))
+            clicked.update(.action(try #require(button.action), argument: button.argument))
             let effects =
                 Key(named: button.name).map { pressed.press($0) } ?? pressed.type(button.name.filter(\.isLetter))
             #expect(clicked.effects == effects && clicked.model.view() == pressed.model.view(), "\(button)")
@@ -55,12 +81,12 @@ struct ActionTests {
     func buttonAtPrompt() {
         var stage = Stage(3)
         stage.type(":set")
-        stage.update(.action("freeze"))
+        stage.update(.action(.freeze))
         #expect(stage.effects == [.perform(.freeze)] && stage.model.screen.typedLine?.text == "set")
     }
 
-    @Test("the button of something that has closed does nothing", arguments: ["accept", "end-lesson", "drop"])
-    func lateClick(action: String) {
+    @Test("the button of something that has closed does nothing", arguments: [ActionID.accept, .endLesson, .drop])
+    func lateClick(action: ActionID) {
         var stage = Stage(3)
         let before = stage.screen
         stage.update(.action(action))

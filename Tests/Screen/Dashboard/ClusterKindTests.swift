@@ -57,8 +57,8 @@ struct ClusterKindTests {
         let (events, now) = try Self.events(of: [], as: kind)
         _ = model.update(.events(events, now: now))
         _ = model.update(.key(.character("D")))
-        let lanes = model.view().text.split(separator: "\n").filter { $0.prefix(5).contains("n") && $0.contains("t1") }
-        #expect(lanes.count == 3 && !lanes.contains { $0.contains("✕") }, "\(model.view().text)")
+        let lanes = model.view().text.split(separator: "\n").filter { $0.prefix(3).contains(/n\d/) }
+        #expect(lanes.count == 3 && !lanes.contains { $0.contains("down") }, "\(model.view().text)")
     }
 
     static func model(_ size: Size) -> Model {

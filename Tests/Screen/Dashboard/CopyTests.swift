@@ -20,7 +20,7 @@ struct CopyTests {
         var stage = Stage.scene(rows: 24, columns: 80)
         let message = try #require(copied(&stage))
         #expect(message.hasPrefix("n3 → n1,n4  append ") && message.hasSuffix("  messages #18, #21"))
-        #expect(stage.screen.contains("copied: \(message)"))
+        #expect(stage.screen.contains("Copied: \(message)"))
         stage.type("/leader of term 2\n")
         let event = copied(&stage)
         #expect(event?.hasPrefix("n4 ") == true && event?.hasSuffix("(§5.2)") == true, "\(event ?? "")")
@@ -35,7 +35,7 @@ struct CopyTests {
         #expect(stage.type("y") == [.screen(.copy("\(Lesson.all[0].name): \(Lesson.all[0].title)"))])
         stage.press(.escape)
         #expect(stage.type("Y") == [])
-        #expect(stage.model.run.notice.isTrouble && stage.screen.contains(stage.model.run.notice.text))
+        #expect(stage.model.run.notice.isTrouble && stage.screen.contains(stage.model.run.notice.text.asTitle))
     }
 
     @Test("Y copies a whole page with its title")
@@ -45,10 +45,10 @@ struct CopyTests {
         guard case .session(.screen(.copy(let text)))? = stage.type("Y").first else {
             return #expect(Bool(false), "nothing is copied")
         }
-        #expect(text.hasPrefix("n3\nrole              ★ LEADER\n"))
+        #expect(text.hasPrefix("The state of n3\nPersistent state") && text.contains("\nrole              ★ LEADER\n"))
         #expect(text.contains("\nvotedFor          n3\n") && text.hasSuffix("\n"))
         let count = text.split(separator: "\n").count
-        #expect(stage.screen.contains("copied: \(count) lines"))
+        #expect(stage.screen.contains("Copied: \(count) lines"))
     }
 
     @Test("copied text contains no control characters")
@@ -66,6 +66,6 @@ struct CopyTests {
     func nothing() {
         var model = Model(Setup(size: Size(rows: 24, columns: 80), speed: ClockSpeed(rate: 1)), ClusterTraits())
         #expect(model.update(.key(.character("y"))) == [])
-        #expect(model.view().text.contains("nothing to copy"))
+        #expect(model.view().text.contains("Nothing to copy"))
     }
 }

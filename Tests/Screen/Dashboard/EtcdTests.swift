@@ -72,7 +72,7 @@ struct EtcdTests {
         }
         stage.send(append, bytes: Array("\u{8}\u{3}put".utf8), latency: 500)
         stage.press(.backTab, .enter, .enter)
-        for text in ["MsgApp (append) t2 10 put y 2", "prevLogIndex      9", "08 03 70 75 74", "..put"] {
+        for text in ["AppendEntries n3 → ", "MsgApp", "put y 2", "prevLogIndex      9", "08 03 70 75 74", "..put"] {
             #expect(stage.screen.contains(text), "\(text)")
         }
     }
@@ -154,7 +154,7 @@ struct EtcdTests {
         stage.type("!")
         stage.press(.down)
         #expect(stage.type("x").isEmpty)
-        #expect(stage.screen.contains("no rules here"))
+        #expect(stage.screen.contains("No rules here"))
     }
 
     @Test("the help lists etcd's differences in 8 lines, and omits them for this program's own nodes")

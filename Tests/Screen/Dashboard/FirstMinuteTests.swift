@@ -89,7 +89,7 @@ struct FirstMinuteTests {
         #expect(stage.type(":nodes 3\n").contains(.newCluster(3)))
         stage.write(1...1)
         #expect(!stage.type(":cluster 3\nn").contains(.newCluster(3)))
-        #expect(stage.screen.contains("the cluster stays as it is"))
+        #expect(stage.screen.contains("The cluster stays as it is"))
         stage.type("#")
         #expect(stage.screen.contains("A new cluster deletes all data"))
         #expect(stage.type("3") == [.newCluster(3)])
@@ -102,7 +102,7 @@ struct FirstMinuteTests {
         arguments: [
             ("partition 2|3", "3 groups: n2 | n3 | n1,n4,n5"), ("stop leader", "kill leader → n3 is down"),
             ("cut 1>2", "n2 can't hear n1"), ("status", "n3 leads term 1; running: n1,n2,n3,n4,n5"),
-            ("revive all", "no node is down"), ("show log n2", "Entries"), ("slower", "speed 1/30"),
+            ("revive all", "No node is down"), ("show log n2", "Entries"), ("slower", "speed 1/30"),
         ])
     func answers(line: String, answer: String) {
         var stage = stage()

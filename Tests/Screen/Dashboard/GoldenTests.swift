@@ -97,7 +97,8 @@ struct GoldenTests {
         let canvas = model.view()
         #expect(canvas.size == model.setup.size)
         let picture = BodyView(model.moment).picture
-        let hasFrames = model.moment.isLargeEnough && model.moment.lens == nil && picture.layout.isFramed
+        let showsPanes = model.moment.lens == nil && model.overlays.visible == nil
+        let hasFrames = model.moment.isLargeEnough && showsPanes && picture.layout.isFramed
         let framedRows = hasFrames ? picture.layout.panes.values.flatMap { $0.rows } : []
         for number in 0..<canvas.size.rows {
             let cells = canvas.row(number).map(\.text)

@@ -3,6 +3,7 @@ import ClusterControl
 import Effort
 import Script
 import Testing
+import Views
 
 @testable import Dashboard
 @testable import Moment
@@ -46,7 +47,7 @@ struct HelpTests {
             if "hG<".contains(letter) { stage.start(.task(TaskState())) }
             stage.type("\(letter)")
             let isUnknown =
-                stage.screen.contains("unknown key '\(letter)'") || stage.model.screen.typedLine?.text == "\(letter)"
+                stage.screen.contains("Unknown key '\(letter)'") || stage.model.screen.typedLine?.text == "\(letter)"
             #expect(isUnknown != letters.contains("\(letter)"), "\(letter)")
         }
     }
@@ -71,12 +72,12 @@ struct HelpTests {
     func part() {
         var stage = Stage(3, rows: 24, columns: 80)
         stage.press(.character("?"), .tab)
-        let count = HelpOverlay().rows(at: stage.model.moment).count
-        #expect(stage.screen.contains("1 to 19 of \(count)"))
-        let pages = count / 19
+        let count = HelpOverlay().frame(at: stage.model.moment).lines.count
+        #expect(stage.screen.contains("1 to 20 of \(count)"))
+        let pages = count / 20
         for _ in 0..<pages + 3 { stage.press(.pageDown) }
-        #expect(stage.screen.contains("\(count - 18) to \(count) of \(count)"))
+        #expect(stage.screen.contains("\(count - 19) to \(count) of \(count)"))
         stage.press(.up)
-        #expect(stage.screen.contains("\(count - 19) to \(count - 1) of \(count)"))
+        #expect(stage.screen.contains("\(count - 20) to \(count - 1) of \(count)"))
     }
 }

@@ -28,7 +28,7 @@ struct KeyTests {
         #expect(stage.type("x") == [.perform(.nodes(.kill, [node(3)]))])
         #expect(stage.type("X") == [.perform(.nodes(.kill, [.leader]))])
         #expect(stage.type("P") == [.perform(.nodes(.power, [node(3)]))])
-        #expect(stage.type("w") == [] && stage.screen.contains("press w again to wipe the disk of n3; = writes"))
+        #expect(stage.type("w") == [] && stage.screen.contains("Press w again to wipe the disk of n3; = writes"))
         #expect(stage.type("w") == [.perform(.nodes(.wipe, [node(3)]))])
         #expect(stage.type("w3w3") == [], "any other key takes the warning back")
         #expect(stage.type("z") == [.perform(.nodes(.pause, [node(3)]))])
@@ -37,7 +37,7 @@ struct KeyTests {
         #expect(stage.type("H") == [.perform(.links(.heal, []))])
         #expect(stage.type("u") == [.perform(.undo)])
         #expect(stage.type("r") == [], "it asks once")
-        #expect(stage.screen.contains("press r again"))
+        #expect(stage.screen.contains("Press r again"))
         #expect(stage.type("r").map(\.successor) == [.reset(endsWhatIf: false)])
         #expect(stage.type("r") == [])
         #expect(stage.type("u") == [.perform(.undo)])
@@ -162,12 +162,12 @@ struct KeyTests {
         var stage = Stage(3)
         stage.emit(.began(ClusterBegan(running: (1...3).map { NodeID($0) }, settings: SettingsChanged(Settings()))))
         for key in ["P", "w", "P", writingKey] {
-            #expect(stage.type(key) == [] && stage.screen.contains("press \(key) again"))
+            #expect(stage.type(key) == [] && stage.screen.contains("Press \(key) again"))
             #expect(stage.screen.contains("real server") && stage.type(key).count == 1)
         }
         #expect(stage.type("=").count == 1 && stage.type("@").count == 1)
         stage.emit(.node(NodeID(1), Term(1), .stopped(NodeStopped(how: .wipe))))
-        #expect(stage.type("1x") == [] && stage.screen.contains("press x again to start n1 empty"))
+        #expect(stage.type("1x") == [] && stage.screen.contains("Press x again to start n1 empty"))
     }
 
     @Test("q quits at once, unless a watched cluster would keep its faults")
@@ -221,9 +221,9 @@ struct PromptTests {
         #expect(stage.type(":record off\n") == [.screen(.remember("record off")), .screen(.record(nil))])
         #expect(stage.type(":\n") == [])
         #expect(stage.type(":expect leader 2\n") == [.screen(.remember("expect leader 2"))])
-        #expect(stage.screen.contains("yes: leader 2"))
+        #expect(stage.screen.contains("Yes: leader 2"))
         stage.type(":expect commit 1 = 99\n")
-        #expect(stage.screen.contains("no: ") && stage.model.run.notice.text.hasSuffix(" 1"), "the actual value")
+        #expect(stage.screen.contains("No: ") && stage.model.run.notice.text.hasSuffix(" 1"), "the actual value")
         stage.type(":say \"watch n2\"\n")
         #expect(stage.screen.contains("» watch n2"))
     }
@@ -233,7 +233,7 @@ struct PromptTests {
         var stage = stage()
         #expect(stage.type(":kill 7\n") == [])
         #expect(line(stage) == "kill 7")
-        #expect(stage.screen.contains("column 6: n7 "))
+        #expect(stage.screen.contains("Column 6: n7 "))
         #expect(stage.press(.backspace, .character("3"), .enter).last == .perform(.nodes(.kill, [.node(NodeID(3))])))
         stage.type(":wait leader\n")
         #expect(stage.model.run.notice.text.contains("script"))

@@ -4,6 +4,7 @@ import Effort
 import Picture
 import RaftCore
 import RaftEvents
+import ScreenSupport
 import Script
 import TestSupport
 import Testing
@@ -62,6 +63,13 @@ struct KeyboardTests {
         #expect(typist.commands == [command])
         #expect(!typist.stage.model.screen.isAnythingOpen && typist.stage.model.setup.display == display)
         #expect(!typist.effects.contains { if case .start? = $0.successor { true } else { false } })
+    }
+
+    @Test("letters in mixed case stay keys, although they spell the start of a command", arguments: ["COn", "nOD"])
+    func mixedCase(keys: String) {
+        var typist = Typist()
+        typist.type(keys)
+        #expect(!typist.stage.model.screen.keyBar.contains("Enter: run"))
     }
 
     @Test("no name of a command acts as keys, apart from quit", .long)
@@ -150,7 +158,7 @@ struct KeyboardTests {
         typist.type(String(repeating: "r", count: repeats), every: gap)
         typist.wait()
         #expect(typist.effects.isEmpty)
-        #expect(typist.stage.screen.contains("nothing was done"))
+        #expect(typist.stage.screen.contains("Nothing was done"))
         typist.type("rr")
         #expect(typist.effects.isEmpty)
         typist.wait(300)

@@ -112,7 +112,7 @@ extension LectureTests {
         emit(.question(question, isAnswered: false), &stage)
         stage.type(":hands 1 4 4\n")
         #expect(stage.press(.pageDown) == [.choose(2), .turnPage])
-        #expect(stage.screen.contains("a tie between 2 and 3: 2 is taken"))
+        #expect(stage.screen.contains("A tie between 2 and 3: 2 is taken"))
     }
 
     @Test("a lesson on phones names the nodes that it waits for")

@@ -8,6 +8,7 @@ import RaftEvents
 import Script
 import Session
 import TestSupport
+import ScreenSupport
 import Testing
 
 @testable import Dashboard
@@ -222,7 +223,7 @@ struct LectureTests {
         var stage = stage()
         emit(.question(Self.question, isAnswered: false), &stage)
         #expect(stage.type("q") == [])
-        #expect(stage.screen.contains("press q again"))
+        #expect(stage.screen.contains("Press q again"))
         #expect(stage.type("4q") == [], "another key came between")
         #expect(stage.type("q").prefix(2) == [.endLesson, .restore])
         #expect(stage.model.run.presentation == nil)
@@ -253,7 +254,8 @@ struct LectureTests {
         stage.present(Self.script, Start(Subject(named: lessons[1]), step: 1))
         emit(.sentence("One."), ending: .init("The end.", isTrouble: false), &stage)
         stage.type("s")
-        #expect(stage.screen.contains("✓ \(lessons[1])") && !stage.screen.contains("✓ \(lessons[0])"))
+        let (list, titles) = (stage.model.screen.frame, stage.model.classroom.plan.parts.map(\.title))
+        #expect(list.contains("✓ \(titles[1])") && !list.contains("✓ \(titles[0])"))
         #expect(stage.press(.enter) == [.lesson(lessons[2], step: 1)], "the next unfinished one is chosen")
         #expect(stage.type(":lesson \(lessons[0])\n").contains(.lesson(lessons[0], step: 1)))
         stage.type(":lesson nonesuch\n")
@@ -265,9 +267,9 @@ struct LectureTests {
         var stage = stage()
         stage.update(.planned(LecturePlan(among: Lesson.onEtcd)))
         stage.type("s")
-        for lesson in Lesson.all {
-            #expect(stage.screen.contains(lesson.name) == Lesson.onEtcd.contains { $0.name == lesson.name })
-        }
+        let rows = stage.model.screen.frame.split(separator: "\n").filter { $0.contains("  lesson") }
+        #expect(rows.count == Lesson.onEtcd.count)
+        for (row, lesson) in zip(rows, Lesson.onEtcd) { #expect(row.contains(lesson.title)) }
         stage.press(.escape)
         stage.present(Self.script, Start(Subject(named: Lesson.onEtcd[0].name), step: 1))
         emit(.sentence("One."), ending: .init("The end.", isTrouble: false), &stage)

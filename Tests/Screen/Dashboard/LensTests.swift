@@ -100,7 +100,9 @@ struct LensTests {
         #expect(stage.screen.contains("SKIPPED  Has a majority said yes?") && stage.screen.contains("I have 2 votes."))
         other.type("!")
         let line = try #require(
-            RulesPage(moment: other.model.moment).lines.firstIndex { $0.text.contains("first skipped by n1") })
+            RulesPage(moment: other.model.moment).lines(columns: 78).firstIndex {
+                $0.detail?.contains("first skipped by n1") == true
+            })
         for _ in 0..<line { other.press(.down) }
         other.press(.enter)
         #expect(other.model.run.shownChecks == stage.model.run.shownChecks)

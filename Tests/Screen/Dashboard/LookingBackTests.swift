@@ -134,7 +134,7 @@ struct LookingBackTests {
             #expect(branch.commands.count == (keys == "M" ? 4 : 1))
         }
         stage.press(.escape)
-        #expect(stage.type("r") == [] && stage.screen.contains(Run.pastNotice))
+        #expect(stage.type("r") == [] && stage.screen.contains(Run.pastNotice.asTitle))
         stage.type(":kill 1")
         #expect(!stage.press(.enter).contains(.perform(.nodes(.kill, [.node(NodeID(1))]))))
         #expect(stage.type(" ") == [.perform(.freeze)])
@@ -160,7 +160,7 @@ struct LookingBackTests {
         stage.type("c")
         stage.showMoment(after: stage.model.run.chronicle.timeline.startIndex)
         #expect(stage.type("2") == [])
-        #expect(stage.screen.contains("a what-if can't begin while --trace records"))
+        #expect(stage.screen.contains("A what-if can't begin while --trace records"))
     }
 
     @Test("with a filter, the arrows go from one matching line to the next")

@@ -9,6 +9,7 @@ import RaftCore
 import RaftEvents
 import Script
 import TestSupport
+import ScreenSupport
 import Testing
 
 @testable import Dashboard
@@ -82,13 +83,13 @@ struct MouseTests {
     func smallTerminal() throws {
         var stage = Stage.scene(rows: 24, columns: 70)
         stage.type("D")
-        #expect(stage.model.screen.footer.history.timelineRow == 21)
-        stage.press(.mouse(Mouse(.press, row: 21, column: 2)))
+        #expect(stage.model.screen.footer.history.timelineRow == 22)
+        stage.press(.mouse(Mouse(.press, row: 22, column: 2)))
         #expect(stage.model.run.past != nil)
         stage.press(.end)
         stage.type("T")
         #expect(stage.model.screen.footer.history.timelineRow == nil)
-        stage.press(.mouse(Mouse(.press, row: 21, column: 2)))
+        stage.press(.mouse(Mouse(.press, row: 22, column: 2)))
         #expect(stage.model.run.past == nil)
     }
 
@@ -142,7 +143,7 @@ struct MouseTests {
         for _ in 0..<20 { stage.press(.down) }
         let rule = try #require(RuleLine.allCases.first { $0.rule == .majorityElects }).sentence
         _ = try click(rule, &stage)
-        #expect(stage.screen.contains("›●   \(rule)"))
+        #expect(stage.model.screen.frame.contains("›\(rule)"))
     }
 
     @Test("the wheel scrolls the pane under the pointer")

@@ -8,6 +8,7 @@ import Explanations
 import RaftCore
 import RaftEvents
 import RaftTransport
+import ScreenSupport
 import Testing
 
 @testable import Dashboard
@@ -230,12 +231,16 @@ struct PageTests {
         var stage = Stage.scene(rows: 60, columns: 120)
         stage.type("!")
         let rule = try #require(RuleLine.allCases.first { $0.rule == .voteOncePerTerm }).sentence
-        let lines = stage.screen.split(separator: "\n").map(String.init)
-        #expect(lines.contains { $0.contains(rule) && $0.contains("§5.2") && $0.contains("00:00.400") })
-        #expect(lines.contains { $0.contains("●   \(rule)") }, "it was just at work")
+        var page: String { stage.model.screen.frame }
+        func isBold() throws -> Bool {
+            let rows = stage.screen.split(separator: "\n", omittingEmptySubsequences: false)
+            return stage.model.view()[try #require(rows.firstIndex { $0.contains(rule) }), 1].style.isBold
+        }
+        #expect(try isBold(), "it was just at work")
         stage.act { $0.now = $0.now + .milliseconds(100) }
-        #expect(stage.screen.contains("✓   \(rule)"))
-        for _ in 0..<60 where !stage.screen.contains("›✓   \(rule)") { stage.press(.down) }
+        #expect(try !isBold() && !page.contains("OFF"))
+        for _ in 0..<60 where !page.contains("›\(rule)") { stage.press(.down) }
+        #expect(page.contains(/asks +§5\.2/) && page.contains(/last used by n\d at 0\.40/))
         #expect(stage.type("x") == [.perform(.rule(.voteOncePerTerm, isOn: false))])
         var settings = Settings()
         settings.rules[.voteOncePerTerm] = false

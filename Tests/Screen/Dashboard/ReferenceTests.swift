@@ -32,10 +32,12 @@ struct ReferenceTests {
         #expect(try keysOfOverlay(in: model) == documentedKeys(for: ["any page or list", "any page", place]))
     }
 
-    @Test("the reference has exactly the keys of each list", arguments: [("s", "the course"), ("F", "")])
+    @Test(
+        "the reference has exactly the keys of each list",
+        arguments: [("s", "the course"), ("F", "the questions (`F`)")])
     func lists(key: String, place: String) throws {
         var stage = Stage(3)
         stage.type(key)
-        #expect(try keysOfOverlay(in: stage.model) == documentedKeys(for: ["any page or list", "any list", place]))
+        #expect(try keysOfOverlay(in: stage.model) == documentedKeys(for: ["any page or list", place]))
     }
 }

@@ -107,7 +107,7 @@ struct ThemeTests {
         #expect(stage.model.setup.display.theme == .dark)
         #expect(stage.type("T") == [])
         #expect(stage.model.setup.display.theme == .light)
-        #expect(stage.screen.contains("colours: light (T: contrast)"))
+        #expect(stage.screen.contains("Colours: light (T: contrast)"))
         stage.type("oT")
         #expect(stage.model.setup.display.theme == .contrast)
         #expect(stage.page == .options, "the page stays open")

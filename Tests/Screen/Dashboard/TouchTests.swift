@@ -77,7 +77,7 @@ struct TouchTests {
         var stage = phone
         stage.type(":iso")
         let button = try #require(stage.model.screen.buttons.first { $0.effect == "isolate" })
-        stage.update(.action(try #require(button.action)))
+        stage.update(.action(try #require(button.action), argument: button.argument))
         #expect(stage.model.screen.typedLine?.text == "isolate ")
     }
 

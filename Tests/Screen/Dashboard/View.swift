@@ -72,7 +72,7 @@ enum View: String, CaseIterable {
         case .why: ["because"]
         case .past: ["PAST", "Esc: now"]
         case .frozen: ["FROZEN"]
-        case .time: ["kill 5", "down", "no-op"]
+        case .time: ["Time diagram", "n5 killed", "down", "no-op"]
         case .viewpoint: ["n3 believes that it leads term 2.", "n5"]
         case .futures: ["can win"]
         case .checks: ["Does a majority store entry 9?", "n3 commits entry 9"]

@@ -49,7 +49,9 @@ struct BarTests {
             session.type(keys, every: 0.5)
             let bar = session.model.screen.footer.keyBar
             #expect(bar.upper.isEmpty)
-            for (button, place) in bar.lower { places[button.action ?? "", default: []].insert(place.lowerBound) }
+            for (button, place) in bar.lower {
+                places[button.action?.rawValue ?? "", default: []].insert(place.lowerBound)
+            }
         }
         #expect(places.values.allSatisfy { $0.count == 1 }, "\(places)")
         #expect(places["kill-leader"] != nil && places["heal"] == places["partition"])
@@ -60,7 +62,7 @@ struct BarTests {
         let session = SimulatedSession()
         session.command("kill 3")
         let (button, columns) = try #require(
-            session.model.screen.footer.keyBar.lower.first { $0.button.action == "revive" })
+            session.model.screen.footer.keyBar.lower.first { $0.button.action == .revive })
         #expect(button.name == "3 x")
         session.press(.mouse(Mouse(.press, row: 23, column: columns.lowerBound)), andWait: 1)
         #expect(session.present[NodeID(3)]?.isRunning == true)
@@ -87,7 +89,7 @@ struct BarTests {
         session.type(keys + "?", every: 0.5)
         let moment = session.model.moment
         let needed = Surface.help.buttons(at: moment).filter {
-            Surface.helpKeys(at: moment).needed.contains($0.action ?? "")
+            $0.action.map(Surface.helpKeys(at: moment).needed.contains) == true
         }
         #expect(needed.count > 15 && needed.allSatisfy { session.screen.contains($0.effect) }, "\(session.screen)")
         #expect(session.screen.contains("PreVote") && !session.screen.contains("…"), "\(session.screen)")

@@ -110,14 +110,16 @@ struct BoardTests {
         #expect(open("1,1,1 1,1,2,2,2 1,1,3").present.nodes.count == 3)
     }
 
-    @Test("MIT: in the time diagram of one write, the followers commit after the next AppendEntries")
+    @Test("MIT: in the time diagram of one write, the leader commits, and the round that only says so is left out")
     func diagram() throws {
         let session = open("- - - leader=1")
         session.type("= ")
         session.wait(15)
         session.type("D")
-        let marks = try #require(session.model.moment.timeDiagram).marks.filter { $0.words.contains("✓1") }
-        #expect(marks.first?.node == NodeID(1) && marks.count == 3)
+        let diagram = try #require(session.model.moment.timeDiagram)
+        let commit = try #require(diagram.marks.last)
+        #expect(commit.node == NodeID(1) && commit.words == ["commit 1"])
+        #expect(!diagram.arrows.contains { !$0.isAnswer && $0.start.index > commit.moment.index })
     }
 
     @Test("twelve entries are in sight at 80 columns, with names, long terms and seven nodes", .long)

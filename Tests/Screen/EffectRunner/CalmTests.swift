@@ -19,7 +19,7 @@ struct CalmTests {
     func places(size: Size) {
         let session = SimulatedSession(size: size, isPaced: true)
         session.wait(1)
-        let parts = [" term ", " commit ", " safe ", "slow motion", "> console", "X kill leader", "& traffic"]
+        let parts = [" term ", " commit ", " safe ", "slow motion", "> console", "X kill leader", "& clients"]
         var places: [String: Set<[Int]>] = [:]
         for keys in ["=", "X", "||", "=", "H"] {
             session.type(keys, every: 0.5)

@@ -73,7 +73,7 @@ struct ChaosTests {
     func allNodes(name: CommandName, line: String) throws {
         let session = try session(with: name)
         session.command(line)
-        #expect(session.screen.contains("this fault is yours now"), "\(session.screen)")
+        #expect(session.screen.contains("This fault is yours now"), "\(session.screen)")
         session.command("chaos off")
         #expect(Faults(session.present).nodes.allSatisfy { !$0.isAwake })
         session.command("undo")
@@ -138,7 +138,7 @@ struct ChaosTests {
         #expect(session.task != nil)
         #expect("&%".allSatisfy { Action.bound(to: .character($0), at: session.model.moment) == nil })
         session.command("chaos on")
-        #expect(session.screen.contains("a task needs your own faults"), "\(session.screen)")
+        #expect(session.screen.contains("A task needs your own faults"), "\(session.screen)")
     }
 
     @Test("grade refuses chaos, also inside when", arguments: ["chaos on", "when leader do chaos on"])

@@ -38,7 +38,7 @@ struct DemoTests {
             session.type("X", every: pace)
             try expect("a new leader") { ![0, killed].contains(session.leader) }
             #expect(session.model.moment.selected == NodeID(1))
-            #expect(session.screen.contains("\(killed) x revive n\(killed)  X kill leader  | partition  & traffic"))
+            #expect(session.screen.contains("\(killed) x revive n\(killed)  X kill leader  | partition  & clients"))
             session.type("\(killed)x", every: pace)
             try expect("all nodes") { session.present.nodes.allSatisfy(\.isRunning) }
 

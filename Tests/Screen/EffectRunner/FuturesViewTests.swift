@@ -50,6 +50,7 @@ struct FuturesViewTests {
         for _ in 1...2 { session.press(.backspace) }
         session.press(.enter, andWait: 1)
         #expect(session.screen.contains("t2 safe"))
+        session.press(.escape, andWait: 1)
         session.type("qq", every: 1)
         #expect(session.presentation == nil && logs == own)
     }
@@ -119,6 +120,6 @@ struct FuturesViewTests {
     @Test("conditions read a leader's nextIndex and matchIndex")
     func progress() {
         session.command("futures 1,1,1 1 1,1 down=3", "timeout 1", "expect match-index 1>2 = 3 and next-index 1>3 = 4")
-        #expect(session.screen.contains("yes: match-index"), "\(session.screen)")
+        #expect(session.screen.contains("Yes: match-index"), "\(session.screen)")
     }
 }

@@ -104,7 +104,7 @@ struct HintTests {
         #expect(words.contains("That was a solution."))
         open("task two-down")
         play("G")
-        #expect(session.task?.showing == nil && words.contains("only an exercise"))
+        #expect(session.task?.showing == nil && words.contains("Only an exercise"))
     }
 
     @Test("a request that a dead node has missed is announced at once, and until it is taken back", .long)

@@ -101,7 +101,7 @@ struct LongPastTests {
         session.press(.home)
         #expect(!session.screen.contains("x kill"))
         session.type("x", every: 1)
-        #expect(session.screen.contains("no what-if while nodes start: now at 00:00.000, the nearest that works"))
+        #expect(session.screen.contains("No what-if while nodes start: now at 0.00, the nearest that works"))
         session.type("i", every: 1)
         #expect(session.model.run.isWhatIf, "\(session.screen)")
     }

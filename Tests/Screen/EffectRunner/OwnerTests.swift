@@ -76,7 +76,7 @@ struct OwnerTests {
         #expect(session.present.chaosFault.isEmpty == (delay == 0))
         session.send(.key(.character("u")))
         session.wait(0.5)
-        #expect(session.screen.contains("press u again") && session.present.chaosFault.isEmpty == (delay > 0))
+        #expect(session.screen.contains("Press u again") && session.present.chaosFault.isEmpty == (delay > 0))
         session.send(.key(.character("u")))
         #expect(session.storeTable.contains("mine=7"), "\(session.screen)")
     }

@@ -64,7 +64,10 @@ struct PaneTests {
         let logs = pages(turnedBy: .pageUp)
         session.press(.tab)
         let store = pages(turnedBy: .pageDown)
-        #expect((1...30).allSatisfy { logs.contains("k\($0)←v\($0)") && store.contains(" k\($0) ") })
+        #expect(
+            (1...30).allSatisfy {
+                logs.contains("k\($0)←v\($0)") && store.replacing("›", with: " ").contains(" k\($0) ")
+            })
     }
 
     @Test("scrolled logs stay at their entry while new ones arrive, until Esc")

@@ -111,7 +111,7 @@ struct RecipeTests {
         let session = SimulatedSession(nodes: 3)
         session.command("kill \(session.leader % 3 + 1)")
         session.type("M", every: 0.5)
-        #expect(session.model.run.notice.recipes.isEmpty && session.screen.contains("paper mode is on"))
+        #expect(session.model.run.notice.recipes.isEmpty && session.screen.contains("Paper mode is on"))
     }
 
     @Test(

@@ -79,8 +79,8 @@ struct ReplacementTests {
         let session = SimulatedSession(at: .afterReset)
         let write = ClientCommand(.write(.set(key: Bytes("late".utf8), value: Bytes("1".utf8))))
         try session.stage.cluster?.perform(.client(write), given: session.present)
-        session.send(.action("old-cluster"))
-        #expect(session.screen.contains("the old cluster is gone after a write"))
+        session.send(.action(.oldCluster))
+        #expect(session.screen.contains("The old cluster is gone after a write"))
         #expect(session.clusters.map(\.isClosed) == [true, false])
     }
 

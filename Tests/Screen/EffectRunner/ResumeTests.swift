@@ -43,7 +43,7 @@ struct ResumeTests {
         for _ in 1...2 { session = restarted(after: try saved(session)) }
         #expect(session.screen.contains("NOT SAFE") && session.screen.contains("it has broken Leader Completeness"))
         session.command("expect safe")
-        #expect(session.screen.contains("no: leader-completeness"), "\(session.screen)")
+        #expect(session.screen.contains("No: leader-completeness"), "\(session.screen)")
         session.press(.left)
         session.type("X", every: 0.5)
         #expect(session.model.run.isWhatIf && session.screen.contains("NOT SAFE"))

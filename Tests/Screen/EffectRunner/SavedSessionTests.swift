@@ -72,7 +72,7 @@ struct SavedSessionTests {
             for isRestoring in [true, false] {
                 let second = try open(text, seed: seed + 100, isRestoring: isRestoring)
                 let notice = second.model.run.notice.text
-                if second.screen.contains("the replay differs") {
+                if second.screen.contains("The replay differs") {
                     differing.append("seed \(seed): \(notice)")
                     #expect(dependsOnChance(text), "seed \(seed): \(notice)\n\(text)")
                 } else {

@@ -5,6 +5,7 @@ import Lessons
 import Moment
 import RaftCore
 import Script
+import ScreenSupport
 import Testing
 
 @testable import Dashboard
@@ -21,9 +22,9 @@ struct ScoreTests {
         let later = SimulatedSession(progress: session.progress)
         later.type("s")
         for _ in 1...3 { later.press(.tab) }
-        #expect(later.screen.contains(/exactly-once +\(review\)/), "\(later.screen)")
+        #expect(later.model.screen.frame.contains(/Exactly once.* \(review\)/), "\(later.screen)")
         later.press(.tab)
-        #expect(later.screen.contains(/│  test-clients +\(best: 0 of 7\)/), "\(later.screen)")
+        #expect(later.model.screen.frame.contains("  Test on clients (best: 0 of 7)"), "\(later.screen)")
     }
 
     @Test("the result lists each missed question, and its reviews lead back to the test", .long)
@@ -110,7 +111,7 @@ struct ScoreTests {
         session.open("test-replication", at: 4)
         session.type("25")
         #expect(session.presentation?.guess == 2 && session.model.moment.selected == NodeID(1))
-        #expect(session.screen.contains("the choices are 1-3"))
+        #expect(session.screen.contains("The choices are 1-3"))
     }
 
     @Test("the course ends with the scores of its tests, and with what is unfinished", .long)

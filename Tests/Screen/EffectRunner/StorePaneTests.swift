@@ -42,7 +42,7 @@ struct StorePaneTests {
         let cells = zip([area.column] + headings, headings + [area.columns.upperBound])
         return area.rows.dropFirst().map { row in
             cells.map { start, end in
-                let text = (start..<end).map { canvas[row, $0].text }.joined().split(separator: " ").joined(
+                let text = (start..<end).map { canvas[row, $0].text }.joined().split { " ›".contains($0) }.joined(
                     separator: " ")
                 return text + (canvas[row, start].style.isUnderlined ? "_" : "")
             }
@@ -167,7 +167,7 @@ struct StorePaneTests {
         set(key, values[1], in: session)
         enlarge(in: session)
         for key in [Key.down, .enter] { session.press(key) }
-        let text = session.screen.filter { !" \n│┃▌".contains($0) }
+        let text = session.screen.filter { !" \n›─┃▌".contains($0) }
         #expect(
             text.contains((key + "n1, n2" + values[1] + "n3: stale" + values[0]).filter { $0 != " " }),
             "\(session.screen)")
@@ -203,6 +203,6 @@ struct StorePaneTests {
         session.command("lesson no-answer")
         session.awaitMove()
         session.command("setnx lock alice")
-        #expect(session.screen.contains("a task's rules don't cover setnx"), "\(session.screen)")
+        #expect(session.screen.contains("A task's rules don't cover setnx"), "\(session.screen)")
     }
 }

@@ -26,7 +26,7 @@ struct SuspensionTests {
         session.wait(10)
         #expect(!hasData)
         let lessons = session.stage.cluster as? SteppedCluster
-        session.update(.action("end-lesson"))
+        session.update(.action(.endLesson))
         session.readEvents()
         #expect(session.present.nodes == before.nodes && Faults(session.present) == Faults(before))
         #expect(session.model.run.chronicle.timeline.endIndex > events && lessons?.isClosed == true)
@@ -39,7 +39,7 @@ struct SuspensionTests {
     func afterAnswer() {
         session.command("faq 4", "faq 2")
         for _ in 1...30 where session.awaitStep() && session.presentation != nil { session.press(.pageDown) }
-        #expect(hasData && session.screen.contains("your cluster is back"))
+        #expect(hasData && session.screen.contains("Your cluster is back"))
     }
 
     @Test("a reset and a new size can be undone", .long, arguments: ["rr", "#3", "rr#3rr", ":faq 4\n#3"])
@@ -56,7 +56,7 @@ struct SuspensionTests {
         session.command("reset", "get mine", "kill 1", "undo")
         #expect(session.present.settings?.options.contains("prevote") == false && !hasData && old?.isClosed == false)
         session.command("set x 1", "undo")
-        #expect(old?.isClosed == true && session.screen.contains("there is no fault to undo"))
+        #expect(old?.isClosed == true && session.screen.contains("There is no fault to undo"))
     }
 
     @Test("the list of questions says what becomes of the cluster", .long, arguments: [false, true])

@@ -78,7 +78,7 @@ struct TaskTests {
         let words = session.screen.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         #expect(task?.goals.allSatisfy { words.contains("[ ] " + $0.goal.text) } == true, "\(session.screen)")
         play(try #require(TaskTests.solutions[name]))
-        #expect(session.screen.contains("Solved!"), "\(task?.script ?? "")\(session.screen)")
+        #expect(session.screen.contains("SOLVED"), "\(task?.script ?? "")\(session.screen)")
         #expect(try grade().isPassed)
         let plan = session.model.classroom.plan
         #expect(plan.parts.filter(plan.isFinished).map(\.name) == ["task \(name)"])
@@ -153,7 +153,7 @@ struct TaskTests {
         session.keptScripts["two-down"] = solution
         play([keys])
         #expect(session.keptScripts["two-down"] == solution)
-        #expect(session.screen.contains("another window") && task?.isSolved == true)
+        #expect(session.screen.contains("Another window") && task?.isSolved == true)
     }
 
     @Test("the first letters of a command leave nothing behind", .long, arguments: ["undo", "timeout 2", "hint"])
@@ -183,7 +183,7 @@ struct TaskTests {
         play(["4x"])
         #expect(!session.screen.contains("x revive") && !session.screen.contains("t elect"))
         play(["x"])
-        #expect(session.screen.contains("this task forbids revive"))
+        #expect(session.screen.contains("This task forbids revive"))
         play(["kill 4"])
         #expect(session.screen.contains("n4 is already down"))
         play(["u"])

@@ -253,7 +253,7 @@ struct WhatIfSessionTests {
         let number = try #require(session.model.moment.chosenMessage)
         let message = try #require(session.model.moment.clusterState.inFlight[number]?.sent.message)
         #expect(session.screen.contains("'s message with x←1 to \(message.to), term 1 (message 2 of"))
-        #expect(session.screen.contains("x drop  d deliver  D duplicate  c cut its link"))
+        #expect(session.model.screen.keyBar.contains("Enter fields  x drop  d deliver  D duplicate  c cut link"))
         #expect(session.model.moment.picture.messages.filter(\.isChosen).map(\.number) == [number])
         session.type(key, every: 1)
         let copies = session.present.inFlight.all.count { $0.sent.message == message }
@@ -261,7 +261,7 @@ struct WhatIfSessionTests {
         #expect((session.present[message.to]?.log.last == LogIndex(2)) == (key == "d"))
         #expect(session.model.moment.hasCutLink == (key == "c"))
         #expect(session.model.moment.isFrozen && session.model.run.isWhatIf == isPast)
-        #expect(Surface.bar.buttons(at: session.model.moment).contains { $0.action == "message" })
+        #expect(Surface.bar.buttons(at: session.model.moment).contains { $0.action == .message })
     }
 
     @Test("a click chooses a message that stands still, and leaves its link alone", .long)
@@ -283,7 +283,7 @@ struct WhatIfSessionTests {
     func nothingToPointAt() {
         session.wait { session.present.inFlight.isEmpty }
         session.type("*x", every: 0.4)
-        #expect(session.screen.contains("no message is chosen") && session.present.nodes.allSatisfy { $0.isRunning })
+        #expect(session.screen.contains("No message is chosen") && session.present.nodes.allSatisfy { $0.isRunning })
         session.press(.right, andWait: 0.4)
         #expect(session.model.moment.chosenMessage != nil && session.screen.contains("x drop"))
     }

@@ -16,18 +16,36 @@ struct TimeDiagramTests {
         let before = session.diagram()
         session.pass(.seconds(5))
         let after = session.diagram()
-        #expect(after.arrows == before.arrows && after.arrows.count == 32)
-        #expect(TimeColumns(after, slant: 4).end == TimeColumns(before, slant: 4).end)
+        #expect(after.arrows == before.arrows && after.arrows.count == 24)
+        #expect(TimeColumns(after, isRoomy: false).end == TimeColumns(before, isRoomy: false).end)
     }
 
-    @Test("the heartbeat that brings a commit to a follower is shown, with the follower's commit")
-    func followerCommit() throws {
-        var session = try Session.led(nodes: 3)
+    @Test("a write is one stroke and its answers are another, without the round that brings the commit")
+    func write() throws {
+        var session = try Session.led()
         session.pass(.milliseconds(100))
         let diagram = session.diagram()
-        let arrow = try #require(diagram.arrows.last { $0.to == NodeID(2) })
-        let mark = try #require(diagram.marks.last { $0.node == NodeID(2) })
-        #expect(arrow.words.last == "commit 2" && mark.words.last == "✓2" && arrow.end?.at == mark.moment.at)
+        let columns = TimeColumns(diagram, isRoomy: false)
+        let last = diagram.arrows.suffix(8)
+        for isAnswer in [false, true] {
+            let stroke = last.filter { $0.isAnswer == isAnswer }
+            #expect(stroke.count == 4 && stroke.allSatisfy { $0.words == [isAnswer ? "got x←1" : "x←1"] })
+            #expect(Set(stroke.flatMap { [$0.start, $0.end ?? $0.start] }.map { columns[$0] }).count == 1)
+        }
+        #expect(columns.labels[.tallies(NodeID(1))]?.last?.words.first == "copies ●●●┃●●")
+    }
+
+    @Test("a slow follower's request leaves with the others, and arrives after the commit")
+    func slowFollower() throws {
+        var session = try Session.led()
+        try session.run("latency 1-5 90ms", "set x 2 via 1")
+        session.pass(.milliseconds(300))
+        let diagram = session.diagram()
+        let columns = TimeColumns(diagram, isRoomy: false)
+        let requests = diagram.arrows.filter { $0.words == ["x←2"] }
+        let commit = try #require(diagram.marks.last { $0.words == ["commit 3"] })
+        #expect(Set(requests.map { columns[$0.start] }).count == 1)
+        #expect(requests.filter { $0.end.map { columns[$0] } ?? 0 > columns[commit.moment] }.map(\.to) == [NodeID(5)])
     }
 
     @Test("a removal names its first and last entry in each wording")
@@ -62,14 +80,31 @@ struct TimeDiagramTests {
         #expect(session.diagram().arrows.count { $0.words == ["got x←1"] } == 4)
         try session.run("option prevote on", "kill 1", "free-timer 2")
         session.pass(.seconds(1))
-        #expect(session.diagram().arrows.count { $0.to == NodeID(2) && $0.words == ["yes"] } == 6)
+        #expect(session.diagram().arrows.count { $0.to == NodeID(2) && ["yes", "you can"].contains($0.words[0]) } == 6)
     }
 
     @Test("a refusal has its reason")
     func refusal() throws {
         var session = try Session.led()
         try session.run("cut 1-4", "set x 2 via 1", "timeout 4")
-        #expect(session.diagram().arrows.contains { $0.to == NodeID(4) && $0.words == ["no: n2's log is newer"] })
+        #expect(
+            session.diagram().arrows.contains { $0.to == NodeID(4) && $0.words == ["no: n2's log is newer", "no"] })
+    }
+
+    /// Checks that a lane has its events in their order, and that no answer is drawn after what it has caused.
+    private func checkOrder(on lane: TimeDiagram.Lane, of diagram: TimeDiagram, in columns: TimeColumns) {
+        let arrived = diagram.arrows.filter { $0.to == lane.node && !$0.isLost }
+        let sent = diagram.arrows.filter { $0.from == lane.node }.map(\.start)
+        let phases = lane.markedPhases.map(\.start).filter { $0.index >= diagram.start }
+        let events = (sent + phases + arrived.filter { !$0.isAnswer }.compactMap(\.end)).sorted { $0.index < $1.index }
+        let places = events.map { columns[$0] }
+        #expect(places == places.sorted(), "\(lane.node)")
+        let answers = arrived.filter(\.isAnswer).compactMap(\.end).sorted { $0.index < $1.index }
+        #expect(answers.map { columns[$0] } == answers.map { columns[$0] }.sorted(), "\(lane.node)")
+        let deeds = phases + diagram.arrows.filter { $0.from == lane.node && !$0.isAnswer }.map(\.start)
+        for end in answers {
+            #expect(!deeds.contains { $0.index > end.index && columns[$0] < columns[end] }, "\(lane.node)")
+        }
     }
 
     @Test(
@@ -83,15 +118,16 @@ struct TimeDiagramTests {
             if round == 75 { earlier = (session.events.count - 1, session.diagram(), session.state) }
         }
         let diagram = session.diagram()
-        let columns = TimeColumns(diagram, slant: 4)
+        let columns = TimeColumns(diagram, isRoomy: false)
         for arrow in diagram.arrows {
             guard case .sent(let sent) = session.events[arrow.start.index].kind else { throw CancellationError() }
             #expect(sent.number == arrow.number && sent.message.from == arrow.from && sent.message.to == arrow.to)
             guard let end = arrow.end else { continue }
             let delivery = MessageDelivered(number: arrow.number, from: arrow.from, to: arrow.to)
             #expect((session.events[end.index].kind == .delivered(delivery)) != arrow.isLost)
-            #expect(columns[end] >= columns[arrow.start] + 4)
+            #expect(columns[end] >= columns[arrow.start])
         }
+        for lane in diagram.lanes { checkOrder(on: lane, of: diagram, in: columns) }
         // A call begins after another has ended if, and only if, its bar does.
         let calls = diagram.calls.filter { $0.start.index >= diagram.start }
         for one in calls {

@@ -88,15 +88,12 @@ struct CanvasTests {
         }
     }
 
-    @Test("a frame surrounds the canvas, and its title is cut to the width")
+    @Test("a frame surrounds a part of the canvas")
     func frame() {
-        var canvas = grid(3, 12)
-        canvas.frame(title: "Nodes", note: "2")
-        #expect(canvas.text == "╭ Nodes ───╮\n│          │\n╰────── 2 ─╯\n")
-        var narrow = grid(3, 8)
-        narrow.frame(title: "a long title")
-        #expect(narrow.inASCII().text == "+ a lo-+\n|      |\n+------+\n")
-        #expect(narrow.text.split(separator: "\n").allSatisfy { $0.count == 8 })
+        var canvas = grid(3, 6)
+        canvas.frame(rows: 0..<3, columns: 1..<6)
+        #expect(canvas.text == " ╭───╮\n │   │\n ╰───╯\n")
+        #expect(canvas.inASCII().text == " +---+\n |   |\n +---+\n")
     }
 
     @Test("sparks show shares, and a small value is still visible")

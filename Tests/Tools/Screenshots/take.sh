@@ -52,7 +52,7 @@ press '|'
 wait_for 'won term 3'
 sleep 1
 type_line 'record off'
-wait_for 'recording saved'
+wait_for 'Recording saved'
 Tests/Tools/Screenshots/animate.py "$recording" assets/dashboard.gif
 rm "$recording"
 
@@ -66,7 +66,7 @@ for line in 'kill 5' 'kill leader' 'kill leader' 'revive 5'; do
 done
 sleep 2
 type_line "screenshot $PWD/assets/clients.svg"
-wait_for 'screenshot saved to'
+wait_for 'Screenshot saved to'
 
 # The panes with long logs, several keys, and a node that is behind.
 open_dashboard 120 40 --speed 1
@@ -80,7 +80,7 @@ for value in $(seq 56); do
     esac
 done
 type_line "screenshot $PWD/assets/panes.svg"
-wait_for 'screenshot saved to'
+wait_for 'Screenshot saved to'
 
 # Why there is a leader: back to the command that killed the one before.
 open_dashboard 120 40 --seed 4 --speed 1
@@ -91,7 +91,7 @@ tmux send-keys -t "$session" e
 wait_for 'because'
 tmux send-keys -t "$session" :
 tmux send-keys -t "$session" -l "screenshot $PWD/assets/why.svg" && tmux send-keys -t "$session" Enter
-wait_for 'screenshot saved to'
+wait_for 'Screenshot saved to'
 
 present() { # COLUMNS ROWS SENTENCE [OPTION...]
     local columns=$1 rows=$2 sentence=$3
@@ -105,17 +105,17 @@ present() { # COLUMNS ROWS SENTENCE [OPTION...]
 present 100 30 'Does n1 commit the entry' figure-8 --step 5
 tmux send-keys -t "$session" 1
 type_line "screenshot $PWD/assets/lesson.svg"
-wait_for 'screenshot saved to'
+wait_for 'Screenshot saved to'
 
 # A lesson on a projector: two leaders, and the clients of both.
 present 80 24 'x = owl is committed' minority --step 4
 type_line "screenshot $PWD/assets/projector.svg"
-wait_for 'screenshot saved to'
+wait_for 'Screenshot saved to'
 
 # The time diagram of a stale read.
 present 120 30 'a stale read\.' stale-read --step 4
 type_line "screenshot $PWD/assets/time.svg"
-wait_for 'screenshot saved to'
+wait_for 'Screenshot saved to'
 
 # Three members of real etcd: the first leader is down, and the second sends a new entry to the member that is left.
 tmux kill-session -t "$session"
@@ -132,4 +132,4 @@ wait_for 'x←1'
 type_line 'freeze'
 wait_for FROZEN
 type_line "screenshot $PWD/assets/etcd.svg"
-wait_for 'screenshot saved to'
+wait_for 'Screenshot saved to'

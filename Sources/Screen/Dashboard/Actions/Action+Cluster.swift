@@ -12,11 +12,11 @@ import Views
 // The actions on nodes, links and the store.
 
 extension Action {
-    static let nodes: [Action] = digits("select", does: "Select a node.", while: { !$0.isAsking }) + faults
+    static let nodes: [Action] = digits(.select, does: "Select a node.", while: { !$0.isAsking }) + faults
 
     private static let faults: [Action] = [
         onNode(
-            "kill", key: "x", does: "Kill the node, or revive it.", warning: { $0.warningOfEmptyStart },
+            .kill, does: "Kill the node, or revive it.", warning: { $0.warningOfEmptyStart },
             hint: { $0.hintOnSecondKill }
         ) {
             $0.killOrRevive
@@ -26,18 +26,18 @@ extension Action {
         .label(.help) { "\($0.killOrRevive.rawValue.asTitle) \($0.selected)" }
         .label(.nodeBar) { $0.killOrRevive.rawValue }
         .button(.nodeMenu) { $0.menuItem($0.killOrRevive) },
-        Action("kill-leader", keys: "X", needs: .faults, does: "Kill the leader.") {
+        Action(.killLeader, needs: .faults, does: "Kill the leader.") {
             $0.order(.nodes(.kill, [.leader]))
         }
         .giving { _ in .nodes(.kill, [.leader]) }
-        .label(.bar) {
-            if $0.hasKeySlots { return "kill leader" }
+        .button(.bar) {
+            if $0.hasKeySlots { return Button("kill leader", isEnabled: $0.clusterState.leader != nil) }
             guard $0.isOpenPast, $0.clusterState.leader != nil else { return nil }
-            return $0.sizeClass == .narrow ? "kill leader" : "what if the leader dies"
+            return Button($0.sizeClass == .narrow ? "kill leader" : "what if the leader dies")
         }
         .label(.help) { $0.isPast ? "What if the leader died here?" : "Kill the leader" }
         .button(.browser) { Button("kill the leader", isEnabled: $0.clusterState.leader != nil) },
-        Action("revive", needs: .faults) { model in
+        Action(.revive, needs: .faults) { model in
             guard let node = model.moment.nodeToRevive else { return }
             model.run.viewport.select(node)
             model.order(.nodes(.revive, [.node(node)]))
@@ -47,16 +47,16 @@ extension Action {
             guard let node = moment.nodeToRevive, moment.offersRevival(of: node) else { return nil }
             return Button("revive \(node)", name: moment.recipe(for: .revival).words)
         },
-        command("revive-all", on: .browser) { moment in
+        command(.reviveAll, on: .browser) { moment in
             let down = moment.clusterState.nodes.filter { $0.standing == .down && !$0.hasLeft }
             return Button("revive", command: .nodes(.revive, down.map { .node($0.id) }), isEnabled: !down.isEmpty)
         },
         onNode(
-            "power", key: "P", needs: .powerCuts, does: "Cut the node's power. Writes that were not synced are lost.",
+            .power, needs: .powerCuts, does: "Cut the node's power. Writes that were not synced are lost.",
             warning: { $0.warningOfPowerCut }
         ) { _ in .power },
         onNode(
-            "wipe", key: "w",
+            .wipe,
             does:
                 "Wipe the node's disk; outside a task, at the second press. Until the node starts again, u undoes it.",
             warning: { $0.activity.isTask ? nil : $0.warningOfWipe },
@@ -64,16 +64,16 @@ extension Action {
         ) { _ in .wipe }
         .label(.bar) { $0.isAdvised(.wipe) && $0.selectedNode?.isWiped == false ? "wipe \($0.selected)" : nil }
         .button(.nodeMenu) { $0.isAdvised(.wipe) ? $0.menuItem(.wipe, as: "wipe its disk") : nil },
-        onNode("pause", key: "z", does: "Pause the node, or resume it.") { $0.pauseOrResume }
+        onNode(.pause, does: "Pause the node, or resume it.") { $0.pauseOrResume }
             .label(.nodeBar) { $0.selectedNode?.isRunning == true ? $0.pauseOrResume.rawValue : nil }
             .button(.nodeMenu) { $0.selectedNode?.isRunning == true ? $0.menuItem($0.pauseOrResume) : nil },
-        onNode("elect", key: "t", does: "Start an election at the node now.") { _ in .timeout }
+        onNode(.elect, does: "Start an election at the node now.") { _ in .timeout }
             .button(.task) { Button("elect \($0.selected)", isEnabled: $0.canCampaign) }
             .label(.bar) { $0.isLive && $0.canCampaign ? "elect \($0.selected)" : nil }
             .label(.help) { "Start an election at \($0.selected)" }
             .label(.nodeBar) { $0.canCampaign ? "election" : nil }
             .button(.nodeMenu) { $0.canCampaign ? $0.menuItem(.timeout, as: "start an election") : nil },
-        Action("resize", keys: "#", shownAs: "# 1-9", does: "Start a new cluster of this many nodes.") {
+        Action(.resize, shownAs: "# 1-9", does: "Start a new cluster of this many nodes.") {
             $0.resize(to: nil)
         }
         .label(.bar) { $0.isLive && $0.resizeRefusal == nil ? "3 or 5 nodes" : nil }
@@ -82,7 +82,7 @@ extension Action {
 
     static let links: [Action] = [
         Action(
-            "partition", keys: "|", shownAs: "| |", needs: .faults,
+            .partition, shownAs: "| |", needs: .faults,
             does: """
                 Partition the cluster, with the leader in the minority. The first press shows a preview, in which \
                 digits move nodes across the wall.
@@ -94,7 +94,7 @@ extension Action {
         .label(.help, text: "Partition the network")
         .button(.browser) { Button("partition", isEnabled: $0.clusterState.nodes.count > 1) },
         Action(
-            "cut", keys: "c", shownAs: "c 1-9", needs: .faults,
+            .cut, shownAs: "c 1-9", needs: .faults,
             does: """
                 Cut the link to the node with this number. Repeat the digit within five seconds to cut only one \
                 direction, then only the other, and then to heal the link.
@@ -107,7 +107,7 @@ extension Action {
         .giving { _ in .links(.cut, []) }
         .label(.help) { $0.clusterState.nodes.count > 1 ? "Cut one link of \($0.selected)" : nil }
         .label(.nodeBar, text: "cut a link"),
-        Action("isolate", keys: "i", needs: .faults, does: "Isolate the node: cut all its links.") {
+        Action(.isolate, needs: .faults, does: "Isolate the node: cut all its links.") {
             $0.order(.isolate(.node($0.moment.selected)))
         }
         .giving { .isolate(.node($0.selected)) }
@@ -115,7 +115,7 @@ extension Action {
         .label(.help) { $0.clusterState.nodes.count > 1 ? "Cut all links of \($0.selected)" : nil }
         .label(.nodeBar) { $0.clusterState.groups.contains([$0.selected]) ? nil : "isolate" }
         .button(.nodeMenu) { Button("cut all its links", command: .isolate(.node($0.selected))) },
-        Action("heal", keys: "H", needs: .faults, does: "Heal all cut links.") { $0.order(.links(.heal, [])) }
+        Action(.heal, needs: .faults, does: "Heal all cut links.") { $0.order(.links(.heal, [])) }
             .giving { _ in .links(.heal, []) }
             .button(.task) { Button("heal", isEnabled: $0.hasCutLink) }
             .label(.bar) { $0.isLive && $0.hasCutLink ? "heal" : nil }
@@ -123,10 +123,10 @@ extension Action {
             .label(.wallMenu, text: "heal")
             .button(.browser) { Button("heal", isEnabled: $0.hasCutLink) },
         Action(
-            "message", keys: "*",
+            .message,
             does: """
-                Freeze the clock, and point at the next message on its way. Then x drops it, d delivers it, D \
-                duplicates it, and c cuts its link.
+                Freeze the clock, and point at the next message on its way. Then Enter shows its fields, x drops it, \
+                d delivers it, D duplicates it, and c cuts its link.
                 """
         ) { MessageChoice.open(in: &$0) }
         .label(.bar) {
@@ -135,14 +135,14 @@ extension Action {
             return $0.isLive || $0.sizeClass < .wide ? "message" : "pick a message"
         }
         .label(.help) {
-            $0.run.limits[.messages] == nil ? "Pick a message to drop" : nil
+            $0.run.limits[.messages] == nil ? "Open or drop a message" : nil
         },
     ]
 
     static let writes: [Action] = [
         Action(
-            "write", keys: "=", needs: .calls, does: "Write the next value at the leader: x←1, x←2, and so on.",
-            warning: { $0.warningOfInventedValue(by: "=") }
+            .write, needs: .calls, does: "Write the next value at the leader: x←1, x←2, and so on.",
+            warning: { $0.warningOfInventedValue(by: ActionID.write.key) }
         ) {
             writeNext(at: $0.run.clusterState.leader?.id, in: &$0)
         }
@@ -157,8 +157,8 @@ extension Action {
         .label(.help, text: "Write the next value of x")
         .button(.browser) { Button("write \($0.nextWriteText)", isPrimary: true) },
         Action(
-            "write-here", keys: "@", needs: .calls, does: "Write the next value at the selected node.",
-            warning: { $0.warningOfInventedValue(by: "@") }
+            .writeHere, needs: .calls, does: "Write the next value at the selected node.",
+            warning: { $0.warningOfInventedValue(by: ActionID.writeHere.key) }
         ) {
             writeNext(at: $0.moment.selected, in: &$0)
         }
@@ -168,7 +168,7 @@ extension Action {
         .label(.nodeBar) { $0.isNodeAwake ? "write here" : nil }
         .label(.nodeMenu) { $0.isNodeAwake ? "write \($0.nextWriteText) here" : nil },
         Action(
-            "read-here", keys: "<", needs: .calls,
+            .readHere, needs: .calls,
             does:
                 "Read the selected node's own copy of the last written key, skipping Raft's check. A task has its own read."
         ) {
@@ -184,16 +184,16 @@ extension Action {
         .label(.task) { $0.offeredReadText }
         .label(.nodeBar) { $0.isNodeAwake ? "read its copy" : nil }
         .label(.nodeMenu) { $0.isNodeAwake ? $0.offeredReadText : nil },
-        command("read", on: .browser) {
+        command(.read, on: .browser) {
             Button("read x", command: $0.call(.get(key: Bytes("x".utf8), .readindex), at: nil))
         },
     ]
 
     /// Returns an action for each digit. It marks the choice if a question is open, and selects the node, except at
     /// the question of a test.
-    static func digits(_ id: String, does sentence: String, while exists: @escaping Reading<Bool>) -> [Action] {
+    static func digits(_ id: ActionID, does sentence: String, while exists: @escaping Reading<Bool>) -> [Action] {
         (1...9).map { number in
-            Action("\(id) \(number)", keys: "\(number)", shownAs: "1-9", does: sentence, while: exists) {
+            Action(id, "\(number)", keys: ["\(number)"], shownAs: "1-9", does: sentence, while: exists) {
                 if $0.run.presentation?.isAtTestQuestion != true { $0.select(NodeID(number)) }
                 $0.guess(number)
             }
@@ -201,11 +201,11 @@ extension Action {
     }
 
     private static func onNode(
-        _ id: String, key: String, needs capability: Capability = .faults, does sentence: String,
+        _ id: ActionID, needs capability: Capability = .faults, does sentence: String,
         warning: @escaping Reading<Advice?> = { _ in nil }, hint: @escaping Reading<Advice?> = { _ in nil },
         _ action: @escaping Reading<NodeAction>
     ) -> Action {
-        Action(id, keys: key, needs: capability, does: sentence, warning: warning) {
+        Action(id, needs: capability, does: sentence, warning: warning) {
             let command = Command.nodes(action($0.moment), [.node($0.moment.selected)])
             if $0.order(command) == .accepted, let hint = hint($0.moment) { $0.advise(hint) }
         }
@@ -213,7 +213,7 @@ extension Action {
     }
 
     /// Returns an action without a key, whose button has the command.
-    private static func command(_ id: String, on surface: Surface, _ button: @escaping Reading<Button?>) -> Action {
+    private static func command(_ id: ActionID, on surface: Surface, _ button: @escaping Reading<Button?>) -> Action {
         Action(id) { _ in }.button(surface, button)
     }
 

@@ -10,7 +10,7 @@ extension Action {
     static let lessons: [Action] = steps + guesses + room
 
     private static let steps: [Action] = [
-        opening("lessons", key: "s", does: "List the course: its lessons, exercises, stories and tasks.") {
+        opening(.lessons, does: "List the course: its lessons, exercises, stories and tasks.") {
             $0.moment.hasLessons ? $0.overlays.show(LessonList(at: $0.moment)) : $0.reject("there are no lessons here")
         }
         .label(.bar) { !$0.isLive || !$0.hasLessons ? nil : $0.plan.hasAnswers ? "course" : "lessons" }
@@ -19,13 +19,13 @@ extension Action {
         }
         .button(.lesson) { $0.wayOn == .lessons ? Button("the course", isPrimary: true) : nil },
         opening(
-            "questions", key: "F",
+            .questions,
             does: "List the questions that learners keep asking. After an answer, your cluster or lesson returns."
         ) { $0.listQuestions() }
         .label(.help) { $0.isLive && $0.plan.hasAnswers ? "Answer a frequent question" : nil }
         .button(.lesson) { $0.wayOn == .questions ? Button("more questions", isPrimary: true) : nil },
         Action(
-            "next", keys: "Page Down", "n",
+            .next,
             does: "Go to the next step, show the answer, or begin the next lesson. Hurry a step that is playing.",
             warning: { moment in
                 if moment.wouldSkipQuestion {
@@ -35,7 +35,6 @@ extension Action {
                 return moment.continuation.map { "press the same key again for \($0.title), on a fresh cluster" }
             }
         ) {
-            if $0.moment.scrollsByPages, $0.run.viewport.canScrollOn { return $0.scrollPage(by: 1) }
             let isAtEndOfReplay = $0.run.activity.isTrace && !$0.moment.isPast
             isAtEndOfReplay ? $0.perform(.step(1_000)) : $0.turnForward()
         }
@@ -53,35 +52,36 @@ extension Action {
         .label(.help) { $0.presentation?.isWorking == true ? "Hurry to the end of this step" : "Go to the next step" }
         .button(.lesson) { $0.wayOn == .step ? Button($0.effectOfNext, name: "Page Down", isPrimary: true) : nil },
         Action(
-            "hint", keys: "h", does: "In a task: show its text, with a guiding question. Again: the keys to press.",
+            .hint, does: "In a task: show its text, with a guiding question. Again: the keys to press.",
             while: { $0.activity.isTask }
         ) { $0.showHint() }
         .label(.bar) { $0.activity.task?.hintLabel ?? "text" }
         .button(.task) { Button($0.activity.task?.hintLabel ?? "hint", isEnabled: $0.activity.task?.hintLabel != nil) }
         .label(.help, text: "Show the task, and a hint"),
         Action(
-            "solution", keys: "G", does: "In an exercise: give up, and watch a solution.", while: { $0.activity.isTask }
+            .solution, does: "In an exercise: give up, and watch a solution.", while: { $0.activity.isTask }
         ) {
             $0.playSolution()
         }
         .label(.help) { $0.activity.task?.solutionLabel.map { _ in "Give up, and watch a solution" } },
-        Action("answer") { _ in }.button(.bar) { moment in
+        Action(.offerLessons) { $0.overlays.show(LessonList(at: $0.moment, isOffered: true)) },
+        Action(.answer) { _ in }.button(.bar) { moment in
             guard case .question(let question, isAnswered: false)? = moment.presentation?.slide, question.isPrediction,
                 moment.plan.chosen.isEmpty
             else { return nil }
             return Button("answer", name: "1-\(question.choices.count)")
         },
-        Action("continue-lesson", shownAs: "n") {
+        Action(.continueLesson, shownAs: ActionID.next.key) {
             if let way = $0.moment.wayBack { $0.replaceCluster(by: .lesson(way.place)) }
         }
         .label(.browser) {
             $0.wayBack.map { $0.place.number > 1 ? "back to step \($0.place.number)" : "continue learning" }
         },
         Action(
-            "back", keys: "Page Up", "p",
-            does: "Go back one step, and restore the cluster as it was then. Outside a lesson, scroll the pane."
+            .back,
+            does: "Go back one step, and restore the cluster as it was then."
         ) {
-            $0.moment.scrollsByPages ? $0.scrollPage(by: -1) : $0.turnBack()
+            $0.turnBack()
         }
         .label(.bar) { !$0.activity.isScript || $0.presentation?.typed != nil ? nil : "back" }
         .label(.help, text: "Go back by a step")
@@ -93,16 +93,16 @@ extension Action {
     ]
 
     private static let guesses: [Action] = digits(
-        "guess", does: "Mark the answer while a question is open. Outside a test, also select that node.",
+        .guess, does: "Mark the answer while a question is open. Outside a test, also select that node.",
         while: { $0.isAsking })
 
     private static let room: [Action] = [
         Action(
-            "audience", keys: "A",
+            .audience,
             does: "Open a page for phones in the room, to follow and to vote, and check that they reach it."
         ) { $0.openAudience() },
         Action(
-            "phones", keys: "N N",
+            .phones,
             does: "Let five phones be the nodes. Once they are: free the node's seat for another phone.",
             warning: {
                 $0.run.traits.hasPhones
@@ -117,11 +117,11 @@ extension Action {
             $0.effects.append(.session(.freeSeat($0.run.viewport.selected)))
         },
         Action(
-            "vote", keys: "v",
+            .vote,
             does: "End the vote in 20 seconds, or start a second vote. At a spoken question, open a vote."
         ) { $0.advanceVote() },
         Action(
-            "repeat", keys: "r r", does: "Replay the current step on a fresh cluster.",
+            .repeatStep, does: "Replay the current step on a fresh cluster.",
             while: { $0.activity.isScript },
             warning: {
                 $0.run.isWhatIf
@@ -131,10 +131,10 @@ extension Action {
         ) { $0.repeatStep() }
         .label(.help, text: "Take this step again"),
         Action(
-            "end-lesson", keys: "q q",
+            .endLesson,
             does:
                 "End a what-if or a lesson. Your earlier cluster returns, if you had one. n resumes the lesson.",
-            while: { $0.exit != .quit && !$0.isInClients },
+            while: { $0.exit != .quit },
             warning: {
                 if $0.exit == .newCluster { return "press q again to leave the task; s returns to it" }
                 if $0.exit != .freeUse { return "press q again to return to \($0.destination)" }

@@ -7,14 +7,14 @@ import RaftEvents
 
 extension Action {
     static let session: [Action] = [
-        opening("console", key: ">", does: "Open the console, which stays open for commands and shows their answers.") {
+        opening(.console, does: "Open the console, which stays open for commands and shows their answers.") {
             $0.overlays.show(ConsoleOverlay(Prompt(after: $0.setup.history)))
         }
         .label(.bar) { $0.isLive ? "console" : nil }
         .label(.help, text: "Open the console: set x 1")
         .label(.browser, text: "console"),
         Action(
-            "command", keys: ":", in: .pages(areClosed: false),
+            .command, in: .pages(areClosed: false),
             does: """
                 Type one command. It works without the colon, too. Tab completes it; Up and Down recall earlier ones. \
                 Pasted lines wait there, and Enter runs one after the other.
@@ -22,7 +22,7 @@ extension Action {
         ) { $0.openPrompt() }
         .label(.bar) { $0.isLive ? "one command" : nil },
         Action(
-            "undo", keys: "u", needs: .faults, in: .pages(areClosed: true),
+            .undo, needs: .faults, in: .pages(areClosed: true),
             does: "Undo the last fault. Twice after r r or #: bring the old cluster back, until the next write.",
             warning: { $0.undoesReplacement ? "\(Model.offerOfOldCluster)" : nil }
         ) {
@@ -34,11 +34,11 @@ extension Action {
         }
         .label(.help, text: "Take the last step back")
         .button(.task) { $0.activity.task.map { Button("undo", isEnabled: $0.canUndo, isPrimary: $0.hasTrouble) } },
-        Action("old-cluster", shownAs: "u u") { $0.undoAtOnce() }.label(.browser) {
+        Action(.oldCluster, shownAs: "\(ActionID.undo.key) \(ActionID.undo.key)") { $0.undoAtOnce() }.label(.browser) {
             $0.canUndoReplacement ? "undo" : nil
         },
         Action(
-            "reset", keys: "r r", needs: .reset, does: "Reset: start the same cluster again, with empty disks.",
+            .reset, needs: .reset, does: "Reset: start the same cluster again, with empty disks.",
             while: { !$0.activity.isScript },
             warning: {
                 if $0.isPast { return nil }
@@ -51,13 +51,13 @@ extension Action {
         ) { $0.moment.isPast ? $0.reject(Run.pastNotice) : $0.perform(.reset) }
         .label(.bar) { $0.activity.isTrace && !$0.isPast ? "to the beginning" : nil }
         .label(.help) { $0.activity.isTask ? "Take all steps back" : "Go to its beginning" },
-        opening("help", key: "?", does: "Show what you can do now. Tab then shows the whole help.") {
+        opening(.help, does: "Show what you can do now. Tab then shows the whole help.") {
             $0.overlays.show(ActionList())
         }
         .label(.barEnd, text: "help"),
         Action(
-            "quit", keys: "q", does: "Quit. raft-tui --resume continues where you were.",
-            while: { $0.exit == .quit && !$0.isInClients },
+            .quit, does: "Quit. raft-tui --resume continues where you were.",
+            while: { $0.exit == .quit },
             warning: {
                 // Nodes in separate processes keep running after this program ends.
                 let hasFaults = $0.run.present.hasFaults || $0.run.present.nodes.contains { $0.isWiped }

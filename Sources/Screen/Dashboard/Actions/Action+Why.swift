@@ -1,4 +1,5 @@
 import ClusterControl
+import Futures
 import Moment
 import Picture
 import RaftAudit
@@ -6,60 +7,56 @@ import RaftEvents
 import Script
 import Views
 
-// The actions that open a lens or a page.
+// The actions that open a view or a page.
 
 extension Action {
-    static let lenses: [Action] = [
-        opening(
-            "diagram", key: "D",
-            does: "Show the time diagram of messages, terms, commits and clients' calls, or close it."
-        ) { $0.run.toggle(.time) }
-        .label(.bar) { $0.lens == .time ? nil : "diagram" }
-        .label(.help, text: "Show the time diagram")
-        .button(.views) { Button("diagram", isPrimary: $0.run.viewport.lens == .time) },
-        opening("node-view", key: "V", does: "Show only what the selected node knows, or everything again.") {
-            $0.run.toggle(.view($0.moment.selected))
+    static let views: [Action] = [
+        opening(.diagram, does: "Show the time diagram of messages, terms, commits and clients' calls.") {
+            $0.run.show(.time)
         }
-        .label(.bar) { $0.lens?.hidesCluster == true ? nil : "\($0.selected)'s view" }
-        .label(.help) { "Show only what \($0.selected) knows" }
-        .label(.nodeMenu, text: "show what it knows")
-        .button(.views) { Button("one node", isPrimary: $0.run.viewport.lens?.hidesCluster == true) },
-        opening(
-            "checks", key: "C",
-            does: """
-                Show the checks behind the last decision, or close them. Left and Right go from one decision to the \
-                next, and a digit selects one node's decisions.
-                """
-        ) { $0.run.toggle(.checks(nil)) }
-        .label(.bar) { $0.lens?.isChecks == true ? nil : "checks" }
-        .label(.help, text: "Show a decision's checks")
-        .button(.views) { Button("checks", isPrimary: $0.run.viewport.lens?.isChecks == true) },
+        .label(.bar, .views, text: "diagram")
+        .label(.help, text: "Show the time diagram"),
+        opening(.nodeView, does: "Show only what the selected node knows.") { $0.run.show(.view($0.moment.selected)) }
+            .label(.bar) { "\($0.selected)'s view" }
+            .label(.help) { "Show only what \($0.selected) knows" }
+            .label(.nodeMenu, text: "show what it knows")
+            .label(.views, text: "one node"),
+        opening(.checks, does: "Show the checks behind the last decision.") { $0.run.show(.checks(nil)) }
+            .label(.bar, .views, text: "checks")
+            .label(.help, text: "Show a decision's checks"),
+        opening(.futures, does: "Show who can win, and which entries are safe, open or doomed.") {
+            $0.run.show(.futures)
+        }
+        .label(.bar, .views, text: "futures")
+        .button(.futures) { $0.presentation?.typed == nil ? nil : Button("show the answers", isPrimary: true) }
+        .label(.help, text: "Show who can win, and why"),
+        Action(.editLogs) {
+            $0.say("\(ActionID.editLogs.key) works in the futures (\(ActionID.futures.key)); is Caps Lock on?")
+        },
+        Action(.showHistory, does: "Watch how typed logs can arise, from the beginning.") { $0.demonstrateHistory() }
+            .label(.bar) { $0.historyLabel }
+            .label(.futures) { $0.historyLabel },
     ]
 
     static let pages: [Action] = [
         opening(
-            "explain", key: "e",
+            .explain,
             does: "Show what led to the history's bold or chosen line. In the details: to the last event."
         ) { $0.explain() }
         .label(.bar, text: "why")
         .label(.bar) { $0.hasKeySlots ? "explain" : nil }
         .label(.help, text: "Explain History's bold line"),
-        Action(
-            "inspect", keys: "Enter",
-            does: """
-                Open what the pane shows: the node, the entries in Logs, a key in the enlarged Store, a line's moment in \
-                History. In the details, also the messages in Cluster, and the causes of an event.
-                """, while: { $0.lens != .futures }
-        ) { $0.inspect() }
-        .label(.nodeBar, .nodeMenu, text: "details"),
-        opening("rules", key: "!", does: "Show the safety rules, and when each last mattered. x breaks or keeps one.") {
+        Action(.inspect, does: "Open the node's page.") { $0.overlays.open(.node($0.moment.selected)) }
+            .label(.nodeBar, .nodeMenu, text: "details")
+            .label(.help) { "Open the state of \($0.selected)" },
+        opening(.rules, does: "Show the safety rules, and when each last mattered. x breaks or keeps one.") {
             $0.overlays.open(.rules)
         },
-        opening("options", key: "o", does: "Show the options of the protocol. Enter changes one.") {
+        opening(.options, does: "Show the options of the protocol. Enter changes one.") {
             $0.overlays.open(.options)
         },
         Action(
-            "mode", keys: "M", needs: .options,
+            .mode, needs: .options,
             does: "Switch paper mode on or off: Raft without the extensions PreVote and CheckQuorum."
         ) { switchMode(in: &$0) }
         .giving { _ in .option(.checkQuorum(false)) }
@@ -70,8 +67,8 @@ extension Action {
     ]
 
     /// Returns an action that opens something, also instead of an open page.
-    static func opening(_ id: String, key: String, does sentence: String, body: @escaping Body) -> Action {
-        Action(id, keys: key, in: .pages(areClosed: true), does: sentence, body: body)
+    static func opening(_ id: ActionID, does sentence: String, body: @escaping Body) -> Action {
+        Action(id, in: .pages(areClosed: true), does: sentence, body: body)
     }
 
     /// Switches between the paper's Raft and that of production systems.
@@ -91,4 +88,8 @@ extension Action {
         }
         model.perform(all: changes.map { .option($0) })
     }
+}
+
+extension Moment {
+    fileprivate var historyLabel: String? { presentation?.typed?.origin.verdict == .yes ? "how they arose" : nil }
 }

@@ -21,35 +21,39 @@ struct Action: Sendable {
     }
 
     /// The name by which surfaces and buttons refer to the action.
-    let id: String
+    let id: ActionID
+    /// The word that tells several actions with this ID apart.
+    let argument: String
     let keys: [Key]
     /// The key as buttons name it; empty if there is none.
     let name: String
     /// The row in the help and the manual. An action without a sentence isn't listed.
-    let help: HelpEntry
+    private(set) var help: HelpEntry
     let reach: Reach
-    /// The condition under which the action exists. Actions that share a key exclude each other.
+    /// The condition under which the action exists. Of the actions that share a key, the first that exists gets it.
     let exists: Reading<Bool>
     /// The notice after the first press, if the action needs two in a row now.
     let warning: Reading<Advice?>
-    private let body: Body
+    private var body: Body
     private(set) var labels: [Surface: Reading<Button?>] = [:]
     /// The command that the action gives. A task that forbids it doesn't offer the action.
     private var command: Reading<Command>?
 
     /// - Parameters:
-    ///   - keys: Names such as `x` or `Page Down`; `r r` for a key that is always pressed twice.
+    ///   - own: The names of keys that replace those of the ID, and `further` those that come in addition.
     ///   - form: The keys as the help shows them, if that differs.
     init(
-        _ id: String, keys: String..., shownAs form: String? = nil, needs capability: Capability? = nil,
+        _ id: ActionID, _ argument: String = "", keys own: [String]? = nil, also further: [String] = [],
+        shownAs form: String? = nil, needs capability: Capability? = nil,
         in reach: Reach = .cluster, does sentence: String = "", while exists: @escaping Reading<Bool> = { _ in true },
         warning: @escaping Reading<Advice?> = { _ in nil }, body: @escaping Body
     ) {
+        let keys = (own ?? id.keys) + further
         self.keys = keys.compactMap { Key(named: $0) ?? Key(named: String($0.prefix(1))) }
-        // Many laptops have no Page Down.
-        name = keys.first { !$0.hasPrefix("Page ") } ?? keys.first ?? form ?? ""
+        name = ActionID.name(among: keys) ?? form ?? ""
         help = HelpEntry(form ?? keys.joined(separator: " or "), needs: capability, does: sentence)
         self.id = id
+        self.argument = argument
         self.reach = reach
         self.exists = exists
         self.warning = warning
@@ -69,6 +73,23 @@ struct Action: Sendable {
         if let reason = refusal(in: model.run) { model.reject(reason) } else { body(&model) }
     }
 
+    /// Returns a global action for a pane or view that changes it. It keeps its labels, and has no row in the help.
+    static func changing(_ id: ActionID, body: Body? = nil) -> Action {
+        guard let original = global.first(where: { $0.id == id }) else {
+            preconditionFailure("the action isn't global")
+        }
+        var action = original.described(as: original.help.form, "")
+        action.body = body ?? action.body
+        return action
+    }
+
+    /// Returns the action with this row in the help.
+    func described(as form: String, _ sentence: String) -> Action {
+        var action = self
+        action.help = HelpEntry(form, needs: help.capability, does: sentence)
+        return action
+    }
+
     // MARK: - Labels
 
     /// Returns the action with a label on these surfaces; `nil` hides it there.
@@ -85,6 +106,13 @@ struct Action: Sendable {
     func button(_ surface: Surface, _ button: @escaping Reading<Button?>) -> Action {
         var action = self
         action.labels[surface] = button
+        return action
+    }
+
+    /// Returns the action without its labels on these surfaces.
+    func hidden(on surfaces: Surface...) -> Action {
+        var action = self
+        for surface in surfaces { action.labels[surface] = nil }
         return action
     }
 
@@ -107,30 +135,7 @@ struct Action: Sendable {
         guard button.command == nil else { return button }
         if button.name.isEmpty { button.name = name }
         // The button of the view on the screen would close that view.
-        if surface != .views || !button.isPrimary { button.action = id }
+        if surface != .views || !button.isPrimary { (button.action, button.argument) = (id, argument) }
         return button
-    }
-}
-
-/// An action as a surface shows it: in the key bar, in the help, or in a browser.
-package struct Button: Hashable, Sendable {
-    /// The name of the key; empty if there is none.
-    package fileprivate(set) var name: String
-    package fileprivate(set) var effect: String
-    /// The ID of the action that a click triggers; `nil` if it triggers none.
-    package fileprivate(set) var action: String?
-    /// The command that a click carries out instead. Unlike a toggle, it still means the same when the cluster has changed.
-    package let command: Command?
-    package let isEnabled: Bool
-    /// True for the button that stands out in its row.
-    package let isPrimary: Bool
-
-    init(_ effect: String, name: String = "", command: Command? = nil, isEnabled: Bool = true, isPrimary: Bool = false)
-    {
-        self.effect = effect
-        self.name = name
-        self.command = command
-        self.isEnabled = isEnabled
-        self.isPrimary = isPrimary
     }
 }

@@ -2,6 +2,7 @@ import Canvas
 import ClusterControl
 import Moment
 import Painter
+import Picture
 import Script
 import Views
 
@@ -11,6 +12,8 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     case bar, barEnd
     /// The row above it: before the keys that the last row has no room for; and after a node was selected.
     case upperBar, nodeBar
+    /// The frame of the view, or of the pane that has the focus.
+    case frame
     /// The end of the first line.
     case statusLine
     /// The first page of the help.
@@ -25,138 +28,140 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     case nodeMenu, wallMenu
 
     package func buttons(at moment: Moment) -> [Button] {
-        ids(at: moment).compactMap { Action.byID[$0]?.button(on: self, at: moment) }
+        let scope = KeyScope.at(moment)
+        return ids(at: moment).compactMap { scope.button(for: $0, on: self, at: moment) }
     }
 
+    /// False for a browser's buttons, which don't press a key.
+    var namesKeys: Bool { [.bar, .barEnd, .upperBar, .nodeBar, .frame, .help].contains(self) }
+
     /// Returns the IDs of the actions in their order.
-    func ids(at moment: Moment) -> [String] {
-        guard moment.run.activity.acceptsInput else { return self == .barEnd || self == .lesson ? ["quit"] : [] }
+    func ids(at moment: Moment) -> [ActionID] {
+        guard moment.run.activity.acceptsInput else { return self == .barEnd || self == .lesson ? [.quit] : [] }
         return switch self {
-        case .bar where moment.lens == .futures:
-            ["next"] + Surface.futuresBar + ["picture"]
-        case .bar where moment.activity.isTask && moment.lens == nil:
+        case .bar where moment.lens != nil: Surface.viewBar
+        case .bar where moment.activity.isTask:
             // "Hurry" comes and goes with each move, and must not shift the keys of moves.
             moment.activity.task?.isOver == true
-                ? ["next"] + Surface.taskMoves + Surface.taskRest : Surface.taskMoves + ["next"] + Surface.taskRest
+                ? [.next] + Surface.taskMoves + Surface.taskRest : Surface.taskMoves + [.next] + Surface.taskRest
         case .bar where moment.hasKeySlots: Surface.slots(at: moment)
-        case .bar where moment.lens == nil && moment.isOpenPast:
-            Surface.pastBar + Surface.usualBar.filter { !Surface.pastBar.contains($0) }
-        case .bar where moment.lens == nil: Surface.usualBar
-        case .bar: Surface.lensBar
-        case .barEnd: ["help", "close-clients", "end-lesson", "quit"]
-        case .upperBar: ["next-node"]
-        case .nodeBar: ["kill", "pause", "isolate", "elect", "write-here", "read-here", "cut", "inspect"]
-        case .statusLine: ["now", "next", "freeze"]
+        case .bar where moment.isOpenPast:
+            Surface.pastBar + Surface.usualBar(at: moment).filter { !Surface.pastBar.contains($0) }
+        case .bar: Surface.usualBar(at: moment)
+        // A view and the pane Clients have their own action for q, which takes the place of these.
+        case .barEnd: [.help, .endLesson, .quit]
+        case .frame: moment.showsFrameKeys ? KeyScope.at(moment).frame : []
+        case .upperBar: [.nextNode]
+        case .nodeBar: [.kill, .pause, .isolate, .elect, .writeHere, .readHere, .cut, .inspect]
+        case .statusLine: [.now, .next, .freeze]
         case .help: Surface.helpKeys(at: moment).needed + Surface.helpKeys(at: moment).optional
         case .browser:
             [
-                "write", "read", "traffic", "console", "kill-leader", "revive-all", "partition", "heal", "old-cluster",
-                "continue-lesson",
+                .write, .read, .traffic, .console, .killLeader, .reviveAll, .partition, .heal, .oldCluster,
+                .continueLesson,
             ]
-        case .futures: ["futures"] + Surface.futuresBar
+        case .futures: [.futures, .nextEntry, .showMe, .showCommit, .editLogs, .showHistory]
         case .task: Surface.taskButtons(for: moment.activity.task)
-        case .lesson: ["quit", "end-lesson", "back", "questions", "lessons", "next"]
-        case .clock: ["freeze", "slower", "faster", "earlier", "later", "now"]
-        case .views: ["picture", "diagram", "node-view", "checks", "futures", "details"]
+        case .lesson: [.quit, .endLesson, .back, .questions, .lessons, .next]
+        case .clock: [.freeze, .slower, .faster, .earlier, .later, .now]
+        case .views: [.picture, .diagram, .nodeView, .checks, .futures, .details]
         case .nodeMenu:
-            ["kill", "pause", "isolate", "elect", "write-here", "read-here", "wipe", "node-view", "inspect"]
-        case .wallMenu: ["heal"]
+            [.kill, .pause, .isolate, .elect, .writeHere, .readHere, .wipe, .nodeView, .inspect]
+        case .wallMenu: [.heal]
         }
     }
 
     /// Returns the action in each slot of the key bar in free use.
-    private static func slots(at moment: Moment) -> [String] {
+    private static func slots(at moment: Moment) -> [ActionID] {
         let hasRevival = moment.nodeToRevive != nil
-        let nodeKeys =
+        let nodeKeys: [ActionID] =
             moment.sizeClass >= .wide
-            ? ["write", "kill-leader", hasRevival ? "revive" : "kill"]
-            : [hasRevival ? "revive" : "write", "kill-leader"]
+            ? [.write, .killLeader, hasRevival ? .revive : .kill]
+            : [hasRevival ? .revive : .write, .killLeader]
         let hasChaos = moment.run.faultControl.hasChaos
-        var load = hasChaos && !moment.run.hasTraffic ? "chaos" : "traffic"
-        if moment.isFrozen, !moment.run.hasTraffic, moment.run.limits[.messages] == nil { load = "message" }
-        let rest = ["freeze", "earlier", "explain", "lessons", load == "chaos" ? "traffic" : "chaos"]
-        return ["console"] + nodeKeys + [moment.hasCutLink ? "heal" : "partition", load] + rest
+        var load: ActionID = hasChaos && !moment.run.hasTraffic ? .chaos : .traffic
+        if moment.isFrozen, !moment.run.hasTraffic, moment.run.limits[.messages] == nil { load = .message }
+        let rest: [ActionID] = [.freeze, .earlier, .explain, .lessons, load == .chaos ? .traffic : .chaos]
+        return [.console] + nodeKeys + [moment.hasCutLink ? .heal : .partition, load] + rest
     }
 
     /// The keys of lessons, scripts, replays and the past.
-    private static let usualBar = [
-        "answer", "next", "back", "revive", "futures", "show-history", "console", "write", "kill", "partition", "heal",
-        "traffic", "cut", "lessons", "mode", "freeze", "earlier", "later", "first", "now", "earlier-sentence", "chaos",
-        "picture", "diagram", "slower", "faster", "resize", "node-view", "checks", "reset", "filter", "undo", "command",
-    ]
-
-    private static let pastBar = ["kill-leader", "kill", "earlier", "later", "message", "earlier-sentence"]
-    private static let taskMoves = [
-        "hint", "undo", "elect", "write", "kill", "revive", "read-here", "wipe", "partition", "heal", "isolate",
-        "freeze",
-    ]
-    private static let taskRest = ["write-here", "explain", "console", "lessons", "earlier", "later", "now"]
-
-    private static func taskButtons(for task: TaskState?) -> [String] {
-        if task?.isOver == true { return ["undo", "next"] }
-        if task?.showing != nil { return task?.canHurry == true ? ["undo", "next"] : ["undo"] }
-        return ["elect", "kill", "write", "read-here", "partition", "heal", "freeze", "undo", "hint"]
+    private static func usualBar(at moment: Moment) -> [ActionID] {
+        let ofTypedLogs: [ActionID] = moment.presentation?.typed == nil ? [] : [.futures, .showHistory]
+        return [.answer, .next, .back, .revive] + ofTypedLogs + [
+            .console, .write, .kill, .partition, .heal, .traffic, .cut, .lessons, .mode, .freeze, .earlier, .later,
+            .first,
+            moment.isPast ? .leave : .now, .earlierSentence, .chaos, .picture, .diagram, .slower, .faster, .resize,
+            .nodeView,
+            .checks, .reset, .filter, .undo, .command,
+        ]
     }
 
-    private static let futuresBar = ["next-entry", "show-me", "show-commit", "edit-logs", "show-history"]
+    private static let pastBar: [ActionID] = [.killLeader, .kill, .earlier, .later, .message, .earlierSentence]
+    private static let taskMoves: [ActionID] = [
+        .hint, .undo, .elect, .write, .kill, .revive, .readHere, .wipe, .partition, .heal, .isolate,
+        .freeze,
+    ]
+    private static let taskRest: [ActionID] = [.writeHere, .explain, .console, .lessons, .earlier, .later, .leave]
+
+    private static func taskButtons(for task: TaskState?) -> [ActionID] {
+        if task?.isOver == true { return [.undo, .next] }
+        if task?.showing != nil { return task?.canHurry == true ? [.undo, .next] : [.undo] }
+        return [.elect, .kill, .write, .readHere, .partition, .heal, .freeze, .undo, .hint]
+    }
 
     /// None of these labels reveals a fault, which a node's own view must hide.
-    private static let lensBar = [
-        "next", "picture", "earlier", "later", "now", "diagram", "node-view", "checks", "freeze", "write", "console",
-        "slower", "faster",
+    private static let viewBar: [ActionID] = [
+        .answer, .next, .back, .showHistory, .earlier, .later, .freeze, .diagram, .nodeView, .checks, .futures, .now,
+        .write,
+        .console, .slower, .faster,
     ]
 
     /// The keys that a lecture needs. The README teaches the same ones.
-    private static let lectureKeys = [
-        "write", "traffic", "console", "next-node", "kill", "kill-leader", "partition", "heal", "mode", "freeze",
-        "earlier", "explain", "lessons",
+    private static let lectureKeys: [ActionID] = [
+        .write, .traffic, .console, .nextNode, .kill, .killLeader, .partition, .heal, .mode, .freeze,
+        .earlier, .explain, .lessons,
     ]
-    private static let notInLessons = ["traffic", "chaos", "mode", "resize", "freeze", "slower", "earlier"]
+    /// The keys that answer a student's question.
+    static let raisedHand: [ActionID] = [.diagram, .checks, .futures, .questions, .message, .inspect]
+
+    private static let notInLessons: [ActionID] = [.traffic, .chaos, .mode, .resize, .freeze, .slower, .earlier]
 
     /// Returns the keys that the help's first page always has, and those that it has if there is room.
-    static func helpKeys(at moment: Moment) -> (needed: [String], optional: [String]) {
-        var ids = !moment.activity.isScript ? [] : ["next", "back", "repeat"]
-        var ifRoom: [String] = []
+    static func helpKeys(at moment: Moment) -> (needed: [ActionID], optional: [ActionID]) {
+        var ids: [ActionID] = !moment.activity.isScript ? [] : [.next, .back, .repeatStep]
+        var ifRoom: [ActionID] = []
         if moment.isPast {
-            ids += ["now", "earlier", "later", "earlier-sentence", "first"]
-            if moment.isOpenPast { ids += ["kill-leader", "message"] }
+            ids += [.now, .earlier, .later, .earlierSentence, .first]
+            if moment.isOpenPast { ids += [.killLeader, .message] }
         } else if moment.activity.isTask {
             ids += [
-                "hint", "next-node", "elect", "write", "write-here", "read-here", "console", "kill", "partition",
-                "heal", "freeze",
-                "undo", "reset",
+                .hint, .nextNode, .elect, .write, .writeHere, .readHere, .console, .kill, .partition,
+                .heal, .freeze,
+                .undo, .reset,
             ]
-            ifRoom = ["solution"]
+            ifRoom = [.solution]
         } else if moment.activity.isTrace {
-            ids += ["freeze", "later", "earlier", "now", "reset"]
+            ids += [.freeze, .later, .earlier, .now, .reset]
         } else {
             let isLesson = moment.activity.isScript
-            ids += (lectureKeys + ["cut", "isolate", "resize", "slower", "next-pane"]).filter {
+            ids += (lectureKeys + [.cut, .isolate, .resize, .slower, .nextPane]).filter {
                 !isLesson || !notInLessons.contains($0)
             }
-            if moment.isFrozen, !moment.isStaged { ids.append("message") }
+            if !isLesson { ids += raisedHand }
             // The key bar offers this key when it matters: with two leaders, and after a node was selected.
-            ifRoom = ["write-here"] + (isLesson ? [] : ["chaos", "read-here"])
+            ifRoom = [.writeHere] + (isLesson ? [] : [.chaos, .readHere])
         }
-        let others = [
-            "explain", "lessons", "futures", "questions", "diagram", "history", "node-view", "checks", "picture",
-        ]
-        return (ids + ["end-lesson", "quit"], others.filter { !ids.contains($0) } + ifRoom)
+        let others = [.explain, .lessons] + raisedHand + [.history, .nodeView, .picture]
+        return (ids + [.endLesson, .quit], others.filter { !ids.contains($0) } + ifRoom)
     }
 }
 
-extension Action {
-    /// The table of all actions outside overlays, in the order of the help and the manual.
-    static let groups: [(title: String, actions: [Action])] = [
-        ("Nodes", nodes), ("Links", links), ("Writes", writes), ("Clients", clients), ("Time", time), ("Why", lenses),
-        ("Futures", futures),
-        ("Pages", pages),
-        ("Lessons", lessons), ("Screen", screen), ("Session", session),
-    ]
-    static let all: [Action] = groups.flatMap { $0.actions }
-    static let byID: [String: Action] = all.reduce(into: [:]) { $0[$1.id] = $1 }
-
-    static func bound(to key: Key, at moment: Moment) -> Action? {
-        all.first { $0.keys.contains(key) && $0.exists(moment) }
+extension Moment {
+    /// False in the console, where the keys are text, and on the usual screen, whose keys are in the key bar.
+    fileprivate var showsFrameKeys: Bool {
+        guard !hasConsole else { return false }
+        guard lens == nil else { return !display.hasButtons }
+        return run.viewport.focus != .cluster || run.viewport.isOnMessages || layout.enlarged != nil
     }
 }

@@ -1,3 +1,4 @@
+import Moment
 import ClusterControl
 import RaftCore
 import Script
@@ -27,7 +28,7 @@ package enum Help {
         // Actions such as those of the digits share a row.
         var listed = Set<HelpEntry>()
         return HelpGroup(title, actions.map { $0.help }.filter { !$0.sentence.isEmpty && listed.insert($0).inserted })
-    }
+    }.filter { !$0.entries.isEmpty }
 
     /// The mouse's actions.
     private static let mouse = HelpGroup(
@@ -52,24 +53,36 @@ package enum Help {
         ]
     }
 
-    /// Returns the groups of the help, with only the entries that contain `filter`. Each title begins with its topic,
-    /// because keys and commands have groups of the same name.
+    /// Returns the topics of the help, with only the entries that contain `filter`, or whose group's title does. Each title
+    /// begins with its topic, because keys and commands have groups of the same name.
     ///
-    /// - Parameter isEtcd: Whether the nodes run etcd. Adds what differs in etcd, and the commands that only etcd
-    ///   has.
-    static func groups(matching filter: String, _ symbols: Symbols, isEtcd: Bool = false) -> [HelpGroup] {
+    /// - Parameters:
+    ///   - isEtcd: Whether the nodes run etcd. Adds what differs in etcd, and the commands that only etcd has.
+    ///   - course: The items that a search finds, too.
+    static func topics(
+        matching filter: String, _ symbols: Symbols, isEtcd: Bool = false, course: [LecturePlan.Part] = []
+    ) -> [Topic] {
         let wanted = filter.lowercased()
-        let topics = (isEtcd ? [Topic(name: "What differs in etcd", groups: [etcd])] : []) + topics(symbols)
-        return topics.flatMap { topic in
-            topic.groups.compactMap { group in
+        let all = (isEtcd ? [Topic(name: "What differs in etcd", groups: [etcd])] : []) + topics(symbols)
+        let found = all.map { topic in
+            let groups = topic.groups.compactMap { group in
                 let name = topic.name.asTitle
-                let title = topic.groups.count == 1 ? name : "\(name): \(group.title.lowercased())"
-                return HelpGroup(title, group.entries).filtered {
-                    (isEtcd || $0.capability != .maintenance)
-                        && (wanted.isEmpty || "\($0.form) \($0.sentence)".lowercased().contains(wanted))
+                let title =
+                    topic.groups.count == 1
+                    ? name : "\(name): \(group.title.prefix(1).lowercased())\(group.title.dropFirst())"
+                // A letter or two are more likely a key than the beginning of a title.
+                let isWhole = wanted.isEmpty || wanted.count > 2 && " \(title.lowercased())".contains(" \(wanted)")
+                return HelpGroup(title, group.entries).filtered { entry in
+                    guard isEtcd || entry.capability != .maintenance else { return false }
+                    return isWhole || "\(entry.form) \(entry.sentence)".lowercased().contains(wanted)
                 }
             }
+            return Topic(name: topic.name, groups: groups)
         }
+        let items = course.filter { wanted.count > 2 && $0.matches(wanted) }.map { HelpEntry($0.name, does: $0.title) }
+        let lessons = Topic(
+            name: "course", groups: [HelpGroup("In the course, which \(ActionID.lessons.key) lists", items)])
+        return found.filter { !$0.groups.isEmpty } + (items.isEmpty ? [] : [lessons])
     }
 }
 

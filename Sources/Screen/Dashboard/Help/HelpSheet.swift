@@ -19,63 +19,58 @@ struct HelpSheet {
     private(set) var rows: [[Line]] = []
     let columnCount: Int
 
-    private typealias Group = (title: String, ids: [String])
+    private typealias Group = (title: String, buttons: [Button])
 
-    private static let leftGroups: [Group] = [
-        ("Follow the course", ["next", "back", "repeat", "hint", "undo", "reset", "solution"]),
-        ("Use the store", ["write", "write-here", "read-here", "traffic", "console"]),
-        (
-            "Cause a fault",
-            ["kill-leader", "next-node", "kill", "elect", "partition", "cut", "isolate", "heal", "chaos", "message"]
-        ),
-    ]
-    private static let rightGroups: [Group] = [
-        ("Control time", ["freeze", "now", "earlier", "later", "earlier-sentence", "first", "slower"]),
-        (
-            "Learn more",
-            [
-                "explain", "lessons", "mode", "resize", "next-pane", "futures", "questions", "diagram", "history",
-                "node-view", "checks", "picture", "end-lesson", "quit",
-            ]
-        ),
+    private static let groups: [(title: String, ids: [ActionID])] = [
+        ("Follow the course", [.next, .back, .repeatStep, .hint, .undo, .reset, .solution]),
+        ("Use the store", [.write, .writeHere, .readHere, .traffic, .console]),
+        ("Cause a fault", [.killLeader, .nextNode, .kill, .elect, .partition, .cut, .isolate, .heal, .chaos]),
+        ("Control time", [.freeze, .now, .earlier, .later, .earlierSentence, .first]),
+        ("Answer a raised hand", [.explain] + Surface.raisedHand + [.nodeView]),
+        ("More", [.lessons, .slower, .mode, .resize, .nextPane, .history, .picture, .endLesson, .quit]),
     ]
 
     /// Takes the keys that a lecture needs, and of the others as many as fit into `height` beside the signs.
     init(_ moment: Moment, height: Int) {
         columnCount = moment.sizeClass == .narrow ? 1 : 2
         let signs = HelpSheet.signRows(columnCount: columnCount)
-        let allGroups = [HelpSheet.leftGroups, HelpSheet.rightGroups]
-        let columns = columnCount == 1 ? [Array(allGroups.joined())] : allGroups
-        let shown = HelpSheet.choose(for: columns, at: moment, height: height - signs.count)
-        let lines = columns.map { groups in
-            HelpSheet.fill(groups, with: shown).flatMap { add($0.buttons, titled: $0.title) }
-        }
-        let keyRows = lines.map { $0.count }.max() ?? 0
-        // In a low window, the free row above the signs is left out.
-        let count = keyRows + signs.count > height ? max(0, keyRows - 1) : keyRows
+        let room = height - signs.count
+        let columns = columns(of: choose(at: moment, height: room))
+        // A free row follows each group if all of them have room.
+        let hasGaps = columns.allSatisfy { HelpSheet.height(of: $0) + $0.count <= room }
+        let lines = columns.map { $0.flatMap { add($0.buttons, titled: $0.title) + (hasGaps ? [.empty] : []) } }
+        let count = lines.map { $0.count }.max() ?? 0
         rows = (0..<count).map { row in lines.map { $0.dropFirst(row).first ?? .empty } } + signs
     }
 
-    /// Returns the keys that are needed, and each optional one that keeps its column within `height`.
-    private static func choose(for columns: [[Group]], at moment: Moment, height: Int) -> [Button] {
+    /// Returns the keys that are needed, and each optional one that keeps the columns within `height`.
+    private func choose(at moment: Moment, height: Int) -> [ActionID: Button] {
         let (needed, optional) = Surface.helpKeys(at: moment)
-        let available = Surface.help.buttons(at: moment)
-        func rowCount(with buttons: [Button]) -> Int {
-            // Each group has a heading, and a free row after it.
-            columns.map { fill($0, with: buttons).reduce(0) { $0 + $1.buttons.count + 2 } }.max() ?? 0
-        }
-        var chosen = needed.compactMap(available.button)
+        let scope = KeyScope.at(moment)
+        func rowCount(with buttons: [ActionID: Button]) -> Int { columns(of: buttons).map(HelpSheet.height).max() ?? 0 }
+        var chosen: [ActionID: Button] = [:]
+        for id in needed { chosen[id] = scope.button(for: id, on: .help, at: moment) }
         let room = max(height, rowCount(with: chosen))
-        for button in optional.compactMap(available.button) where rowCount(with: chosen + [button]) <= room {
-            chosen.append(button)
+        for id in optional {
+            var more = chosen
+            more[id] = scope.button(for: id, on: .help, at: moment)
+            if rowCount(with: more) <= room { chosen = more }
         }
         return chosen
     }
 
-    /// Returns the groups that have any of these buttons.
-    private static func fill(_ groups: [Group], with buttons: [Button]) -> [(title: String, buttons: [Button])] {
-        groups.map { (title: $0.title, buttons: $0.ids.compactMap(buttons.button)) }.filter { !$0.buttons.isEmpty }
+    /// Returns the groups that have any of these buttons, in columns that are as even as possible.
+    private func columns(of buttons: [ActionID: Button]) -> [[Group]] {
+        let groups = HelpSheet.groups.map { Group($0.title, $0.ids.compactMap { buttons[$0] }) }.filter {
+            !$0.buttons.isEmpty
+        }
+        guard columnCount > 1 else { return [groups] }
+        func height(_ columns: [[Group]]) -> Int { columns.map(HelpSheet.height).max() ?? 0 }
+        let divisions = (0...groups.count).map { [Array(groups[..<$0]), Array(groups[$0...])] }
+        return divisions.min { height($0) < height($1) } ?? []
     }
+
+    private static func height(of groups: [Group]) -> Int { groups.reduce(0) { $0 + 1 + $1.buttons.count } }
 
     /// Returns the row of a key.
     func row(ofKey index: Int) -> Int? {
@@ -85,7 +80,7 @@ struct HelpSheet {
     private mutating func add(_ group: [Button], titled title: String) -> [Line] {
         let keys = group.indices.map { Line.key(buttons.count + $0) }
         buttons += group
-        return [.heading(title)] + keys + [.empty]
+        return [.heading(title)] + keys
     }
 
     private static func signRows(columnCount: Int) -> [[Line]] {
@@ -96,7 +91,7 @@ struct HelpSheet {
         }
         let left = [
             line([(" term 1 ", Style(hue, on: .badge, isBold: true))], "Each term has a colour"),
-            line([("n2 n5 ○┃", .plain.bold), (" or ", .plain), ("●●○┃", .plain.bold)], "2 of 3 needed say yes"),
+            .text([("●●○┃○○", .plain.bold), ("  2 yes; the line is a majority", .plain)]),
             line([("───━━━━━", .plain)], "Time until an election"),
             line([("can I win?", .faint)], "PreVote, before a term"),
         ]
@@ -112,8 +107,4 @@ struct HelpSheet {
         let rows = columnCount == 1 ? (left + right).map { [$0] } : zip(left, right).map { [$0, $1] }
         return [[.heading("Read the screen")]] + rows
     }
-}
-
-extension [Button] {
-    fileprivate func button(for action: String) -> Button? { first { $0.action == action } }
 }

@@ -86,7 +86,7 @@ extension Model {
             receive(isAtPrompt ? key : key.narrowed, at: time)
             joinMoves(ofHeld: key, at: time)
         case .key(let key): act(on: input) { $0.handle($0.isAtPrompt ? key : key.narrowed) }
-        case .action(let id): act(on: input) { $0.trigger(id) }
+        case .action(let id, let argument): act(on: input) { $0.trigger(id, argument) }
         case .pointed(let place): act(on: input) { $0.handle(place) }
         default: break
         }

@@ -3,7 +3,7 @@ import Futures
 import Moment
 import Script
 
-// The way from a key or a button to its action: to the top overlay first, and then to the table of actions.
+// The way from a key or a button to its action: to the top overlay first, and then to the ``KeyScope``.
 
 extension Model {
     mutating func handle(_ key: Key) {
@@ -66,9 +66,10 @@ extension Model {
     }
 
     /// Triggers the action of a button. Nothing happens if the action has gone since the button was drawn.
-    mutating func trigger(_ id: String) {
-        if let own = overlays.top?.actions(at: moment).first(where: { $0.id == id }) { return own.attempt(in: &self) }
-        guard let action = Action.byID[id], action.exists(moment) else { return }
+    mutating func trigger(_ id: ActionID, _ argument: String = "") {
+        let own = overlays.top?.actions(at: moment).first { $0.id == id && $0.argument == argument }
+        if let own { return own.attempt(in: &self) }
+        guard let action = KeyScope.at(moment).action(id, argument, at: moment) else { return }
         _ = overlays.giveWay(to: action.reach)
         // A button that is labelled `r r` stands for both presses.
         let isConfirmed = action.isDouble || keyboard.unconfirmed == action.namedKey

@@ -28,7 +28,7 @@ extension Model {
         } else if overlays.top == nil, let choice = LessonText(moment).choice(row: mouse.row, column: mouse.column) {
             guess(choice)
         } else if let button = screen.button(row: mouse.row, column: mouse.column) {
-            if let action = button.action { trigger(action) }
+            if let action = button.action { trigger(action, button.argument) }
         } else {
             click(target)
         }
@@ -81,13 +81,13 @@ extension Model {
             run.showMoment(after: index)
         case .historyLine(let index): showLine(at: index)
         case .time(let time): showMoment(at: time)
-        case .call(run.viewport.chosenCall): inspect()
+        case .call(run.viewport.chosenCall): explainChosenCall()
         case .call(let position): run.viewport.chosenCall = position
         case .storeKey(let key):
             run.viewport.keyList.chosen = key
-            inspect()
+            openChosenKey()
         case .headline: run.viewport.enlarge(.history)
-        case .key(let key): if overlays.top == nil { press(key) }
+        case .action(let id): if overlays.top == nil { trigger(id) }
         case .title(run.viewport.focus): run.viewport.isZoomed.toggle()
         case .moment(run.chronicle.timeline.endIndex - 1): run.returnToPresent()
         case .moment(let index): run.showMoment(after: index)
@@ -110,14 +110,14 @@ extension Model {
 
     private mutating func turnWheel(by step: Int, over target: MouseTarget?) {
         switch target {
-        case .event, .historyLine, .pane(.history), .title(.history): scroll(.history, by: step * Mouse.wheelLines)
+        case .event, .historyLine, .pane(.history), .title(.history): scrollHistory(by: step * Mouse.wheelLines)
         case .pane(.logs), .title(.logs), .node(_, .logs): run.scrollLogs(by: step * Mouse.wheelLines)
-        case .pane(.store), .title(.store), .node(_, .store), .storeKey: scroll(.store, by: step * Mouse.wheelLines)
+        case .pane(.store), .title(.store), .node(_, .store), .storeKey: scrollStore(by: step * Mouse.wheelLines)
         case .moment: step < 0 ? goBack(by: 1) : run.goForward(by: 1)
         case .time, .pane(.clients), .title(.clients): zoomChart(by: step)
-        case .call: scroll(.clients, by: step)
+        case .call: scrollCalls(by: step)
         case .line: overlays.top?.scroll(by: step, in: &self)
-        case .node, .future, .pane, .link, .message, .wall, .headline, .key, .title, nil: break
+        case .node, .future, .pane, .link, .message, .wall, .headline, .action, .title, nil: break
         }
     }
 
@@ -132,7 +132,7 @@ extension Model {
         }
         run.viewport.select(node)
         if !run.viewport.isZoomed { run.viewport.focus = .cluster }
-        run.showsNodeActions = !moment.isAsking && moment.lens == nil && run.viewport.focus == .cluster
+        run.showsNodeActions = !moment.isAsking
     }
 }
 

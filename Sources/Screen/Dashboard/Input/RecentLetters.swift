@@ -59,6 +59,8 @@ struct RecentLetters: Sendable {
 
     /// Returns true if the last letters and one more begin a command, or in the course's list a word of that list.
     func beginsText(_ word: String) -> Bool {
+        // Letters such as `nOD` are keys. A word is in one case, apart from its first letter.
+        guard word.dropFirst().allSatisfy({ !$0.isUppercase }) || word == word.uppercased() else { return false }
         if Vocabulary.beginsCommand(word.lowercased()) { return true }
         guard let before = letters.suffix(word.count - 1).first?.before, before.overlays.hasCourse else { return false }
         return before.plan.hasWord(beginningWith: word)

@@ -12,7 +12,7 @@ package enum DashboardMessage: Sendable {
     /// A key that acts at once, whatever its timing.
     case key(Key)
     /// A button has triggered the action with this ID.
-    case action(String)
+    case action(ActionID, argument: String = "")
     /// A key from a keyboard, with the real time in nanoseconds. It may wait for the next key, or for ``silence``.
     case typed(Key, at: Int64)
     case pointed(SceneInput)

@@ -74,7 +74,7 @@ extension Model {
             return advise("the \(task.kind.rawValue) isn't solved yet: \(offerOfHint), and \(course) lists the course")
         }
         if task.hasRuleOff, task.showing == nil { return effects.append(.task(.playWithRule)) }
-        guard let next = moment.nextItem else { return overlays.show(LessonList(at: moment)) }
+        guard let next = moment.nextItem else { return overlays.show(LessonList(at: moment, isOffered: true)) }
         replaceCluster(by: .lesson(next.name, step: 1))
     }
 

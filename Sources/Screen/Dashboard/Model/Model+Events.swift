@@ -107,12 +107,14 @@ extension Model {
         case .command(let command):
             guard let before = command.takesBack, overlays.hasConsole || !isAtPrompt && !showsHistory else { return }
             say("\(command.text): reverts \(before)")
-        // The history has no steps of other programs' nodes.
-        case .stepped(let step) where !showsHistory || !present.shows(.decisions) && step.message == nil:
+        case .stepped(let step):
+            // The history has no steps of traffic, or of other programs' nodes.
+            let isForeign = !present.shows(.decisions) && step.message == nil
+            guard !showsHistory || isForeign || run.hasTraffic else { return }
             guard !overlays.hasConsole, overlays.top?.traits.pick == nil, run.presentation?.isWorking != true else {
                 return
             }
-            say("\(event.at.clockText) " + run.spokenNames.put(into: step.sentence))
+            say("\(event.at.historyTime) " + run.spokenNames.put(into: step.sentence))
         case .began:
             // A violation of the earlier cluster must not seem to be one of the new cluster.
             if run.reportedFindings > 0, run.notice.isTrouble { say("") }

@@ -198,6 +198,8 @@ extension Model {
             replaceCluster(by: .lesson(before.name, step: .max))
         } else if !run.activity.isScript, let continuation = moment.continuation {
             advise("\(moment.recipe(for: .nextLesson)) goes back to \(continuation.title)")
+        } else if !run.activity.isScript {
+            say("there is no lesson to go back in: \(ActionID.earlier.key) goes back in time")
         } else {
             say("this is the first step of the lesson")
         }
@@ -214,11 +216,7 @@ extension Model {
     /// Leads on from the lesson that ended last, if there is one.
     private mutating func resumeLecture() {
         guard let continuation = moment.continuation else {
-            if !run.activity.isTrace {
-                advise(
-                    run.viewport.focus == .cluster
-                        ? "\(moment.recipe(for: .course)) lists the course" : "there is nothing newer")
-            }
+            if !run.activity.isTrace { advise("\(moment.recipe(for: .course)) lists the course") }
             return
         }
         replaceCluster(by: .lesson(continuation.place))

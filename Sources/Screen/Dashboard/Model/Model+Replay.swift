@@ -14,7 +14,7 @@ extension Model {
     /// Handles input while the user's cluster is being restored. Any command would change the outcome.
     mutating func handleDuringReplay(_ message: DashboardMessage) {
         switch message {
-        case .key(.character("q")), .typed(.character("q"), _), .action("quit"):
+        case .key(.character("q")), .typed(.character("q"), _), .action(.quit, _):
             // A page can't quit, so it keeps what has been restored so far.
             setup.display.hasButtons
                 ? endRestoring(with: Notice("you have stopped the replay", isTrouble: true)) : effects.append(.quit)
@@ -52,7 +52,7 @@ extension DashboardMessage {
     var isInput: Bool {
         switch self {
         // The option `--audience` sends this one.
-        case .action("audience"): false
+        case .action(.audience, _): false
         case .key, .typed, .action, .pointed: true
         default: false
         }

@@ -157,10 +157,10 @@ package struct Model: Sendable {
 
     /// Events of the same instant may have the same picture. The details list the events anyway.
     mutating func nameEvent(ifAt time: Instant) {
-        guard moment.isPast, time.clockText == run.now.clockText, !moment.needsCells else { return }
+        guard moment.isPast, time.historyTime == run.now.historyTime, !moment.needsCells else { return }
         guard moment.lens?.hidesCluster != true else { return say("another event at the same time") }
         // Most events of a load have no lines, and the line before them is about another moment.
-        guard let line = run.shownLines.last(where: { !$0.isAside }), line.at.clockText == time.clockText else {
+        guard let line = run.shownLines.last(where: { !$0.isAside }), line.at.clockText == run.now.clockText else {
             return say("")
         }
         say(run.spokenNames.put(into: line.text, keeping: run.latestRequests))

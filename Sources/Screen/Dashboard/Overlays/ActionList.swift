@@ -15,15 +15,15 @@ final class ActionList: Overlay {
 
     func actions(at moment: Moment) -> [Action] {
         [
-            Action("close", keys: "Esc") { $0.overlays.pop() }.closing(),
-            Action("up", keys: "Up") { self.scroll(by: -1, in: &$0) }.label(.browser, text: "up"),
-            Action("down", keys: "Down") { self.scroll(by: 1, in: &$0) }
+            Action(.close) { $0.overlays.pop() }.closing(),
+            Action(.up) { self.scroll(by: -1, in: &$0) }.label(.browser, text: "up"),
+            Action(.down) { self.scroll(by: 1, in: &$0) }
                 .label(.bar, text: chosen == nil ? "choose one" : nil).label(.browser, text: "down"),
-            Action("accept", keys: "Enter") { self.trigger(self.chosen, in: &$0) }
+            Action(.accept) { self.trigger(self.chosen, in: &$0) }
                 .label(.bar, text: chosen == nil ? nil : "do it").label(.browser, text: "do it"),
-            Action("all-help", keys: "Tab", "Page Down") { $0.overlays.show(HelpOverlay()) }
+            Action(.nextSection, also: ["Page Down"]) { $0.overlays.show(HelpOverlay()) }
                 .label(.bar, text: "all keys and commands").label(.browser, text: "all help"),
-            Action("search", shownAs: "a-z") { $0.overlays.show(HelpOverlay()) }.label(.bar, text: "search"),
+            Action(.search, keys: [], shownAs: "a-z") { $0.overlays.show(HelpOverlay()) }.label(.bar, text: "search"),
         ]
     }
 
@@ -56,31 +56,41 @@ final class ActionList: Overlay {
 
     private func trigger(_ index: Int?, in model: inout Model) {
         model.overlays.pop()
-        if let index, let action = buttons(at: model.moment).dropFirst(index).first?.action { model.trigger(action) }
+        guard let index, let button = buttons(at: model.moment).dropFirst(index).first, let action = button.action
+        else { return }
+        model.trigger(action, button.argument)
     }
 
-    private func sheet(at moment: Moment) -> HelpSheet { HelpSheet(moment, height: moment.body.rows - 2) }
+    private static let title = "Help: what you can do now"
 
-    /// Returns the rows in sight. With the last key, the signs after it come into sight.
-    private func visibleRows(of sheet: HelpSheet, at moment: Moment) -> Range<Int> {
+    private func sheet(at moment: Moment) -> HelpSheet { HelpSheet(moment, height: Frame(moment, title: "").height) }
+
+    /// Returns the frame, whose lines are the sheet's rows. With the last key, the signs after it come into sight.
+    private func frame(of sheet: HelpSheet, at moment: Moment) -> Frame {
+        var frame = Frame(moment, title: ActionList.title)
+        let width = moment.size.columns / sheet.columnCount
+        frame.lines = sheet.rows.map { lines in
+            let room = lines.count == 1 ? frame.width : width - 2
+            return Frame.Line(
+                lines.enumerated().flatMap { place, line -> StyledText in
+                    let text = text(of: line, in: sheet, columns: room)
+                    return place == lines.count - 1 ? text : text + [("".padded(to: width - text.width), .plain)]
+                })
+        }
         let row = chosen.flatMap(sheet.row(ofKey:)) ?? 0
-        let height = moment.body.rows - 2
-        let first = chosen == sheet.buttons.count - 1 ? row : row - height / 2
-        return sheet.rows.indices.dropFirst(max(0, min(first, sheet.rows.count - height))).prefix(height)
+        frame.scrolling = .from(line: chosen == sheet.buttons.count - 1 ? row : row - frame.height / 2)
+        return frame
     }
 
     func draw(_ moment: Moment, on canvas: inout Canvas) {
         let sheet = sheet(at: moment)
-        let visible = visibleRows(of: sheet, at: moment)
-        let note = visible.upperBound < sheet.rows.count ? "more below" : ""
-        canvas.draw(moment.framed(moment.body, title: "Help: what you can do now", note: note), row: 1, column: 0)
-        let width = (moment.size.columns - 2) / sheet.columnCount
-        for (row, lines) in zip(2..., sheet.rows[visible]) {
+        let frame = frame(of: sheet, at: moment)
+        frame.draw(on: &canvas)
+        let width = moment.size.columns / sheet.columnCount
+        for (row, lines) in zip(frame.inside.rows, sheet.rows[frame.visible]) {
             for (place, line) in lines.enumerated() {
-                let room = (lines.count == 1 ? moment.size.columns - 2 : width) - 2
-                let text = text(of: line, in: sheet, columns: room)
-                canvas.write(
-                    text, row: row, column: 2 + place * width, limit: room + 1, cutMark: moment.symbols.ellipsis)
+                guard case .key(let index) = line, index == chosen else { continue }
+                Frame.select(row: row, columns: place * width..<(place + 1) * width, on: &canvas)
             }
         }
     }
@@ -95,16 +105,13 @@ final class ActionList: Overlay {
         case .key(let index):
             let button = sheet.buttons[index]
             let name = (button.name + " ").padded(to: "Space  ".count)
-            let style = Style.plain.filled(if: index == chosen)
-            return [(name, style.bold), (button.effect, style)]
+            return [(name, .plain.bold), (button.effect.cut(to: columns + 1 - name.width), .plain)]
         }
     }
 
     func line(row: Int, column: Int, at moment: Moment) -> Int? {
         let sheet = sheet(at: moment)
-        guard row >= 2, let lines = sheet.rows[visibleRows(of: sheet, at: moment)].dropFirst(row - 2).first else {
-            return nil
-        }
+        guard let lines = frame(of: sheet, at: moment).line(atRow: row).map({ sheet.rows[$0] }) else { return nil }
         let place = min(lines.count - 1, column * sheet.columnCount / moment.size.columns)
         return if case .key(let index) = lines[place] { index } else { nil }
     }

@@ -28,8 +28,8 @@ final class ConsoleOverlay: Overlay {
 
     func actions(at moment: Moment) -> [Action] {
         [
-            Action("close", keys: "Esc", "Ctrl-G") { $0.overlays.pop() }.label(.browser, text: "close"),
-            Action("accept", keys: "Enter", body: submit).label(.browser, text: "run", isPrimary: true),
+            Action(.close, also: ["Ctrl-G"]) { $0.overlays.pop() }.label(.browser, text: "close"),
+            Action(.accept, body: submit).label(.browser, text: "run", isPrimary: true),
         ] + prompt.actions(at: moment) { ConsoleOverlay($0) }
     }
 

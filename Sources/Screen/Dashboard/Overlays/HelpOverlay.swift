@@ -2,6 +2,7 @@ import Canvas
 import Moment
 import Painter
 import RaftEvents
+import Script
 import Views
 
 /// The whole help, which typing filters: keys and commands on the left, explanations on the right. A narrow terminal
@@ -11,29 +12,30 @@ final class HelpOverlay: Overlay {
     /// The index of the first visible row.
     private let top: Int
 
-    /// The columns for keys and commands, and those around and between them and their sentences.
-    private static let formWidth = 27
-    private static let margins = 6
+    /// The most columns for keys and commands, and the columns between them and their sentences.
+    private static let formWidthMax = 27
+    private static let gap = 2
 
     init(_ filter: LineEditor = LineEditor(), top: Int = 0) { (self.filter, self.top) = (filter, top) }
 
     /// Returns the help, scrolled to the commands.
     static func commands(at moment: Moment) -> HelpOverlay {
         HelpOverlay(
-            top: HelpOverlay().rows(at: moment).firstIndex { $0.isHeading && $0.left.hasPrefix("Commands") } ?? 0)
+            top: HelpOverlay().topics(at: moment).prefix { $0.name != "commands" }.reduce(0) { $0 + $1.lines.count })
     }
 
     var traits: OverlayTraits { OverlayTraits(covers: .body, field: ("help: ", "a word in the help", filter)) }
 
     func actions(at moment: Moment) -> [Action] {
-        let page = moment.body.rows - 2
+        let page = Frame(moment, title: "").height
         return [
-            Action("close", keys: "Esc", "Enter") { $0.overlays.pop() }.closing(),
-            Action("up", keys: "Up") { self.move(by: -1, in: &$0) },
-            Action("down", keys: "Down") { self.move(by: 1, in: &$0) }.label(.bar, text: "scroll"),
-            Action("page-up", keys: "Page Up") { self.move(by: -page, in: &$0) }.label(.browser, text: "up"),
-            Action("page-down", keys: "Page Down") { self.move(by: page, in: &$0) }
+            Action(.close, also: ["Enter"]) { $0.overlays.pop() }.closing(),
+            Action(.up) { self.move(by: -1, in: &$0) },
+            Action(.down) { self.move(by: 1, in: &$0) }.label(.bar, text: "scroll"),
+            Action(.pageUp) { self.move(by: -page, in: &$0) }.label(.browser, text: "up"),
+            Action(.pageDown) { self.move(by: page, in: &$0) }
                 .label(.bar, text: "next page").label(.browser, text: "down"),
+            Action(.nextSection, body: goToNextTopic).label(.bar, text: "next topic"),
             .legend("a-z", "search"),
         ]
     }
@@ -51,50 +53,47 @@ final class HelpOverlay: Overlay {
     func scroll(by step: Int, in model: inout Model) { move(by: step * Mouse.wheelLines, in: &model) }
 
     private func move(by step: Int, in model: inout Model) {
-        let cursor = firstRow(of: rows(at: model.moment), at: model.moment)
-        model.overlays.replaceTop(by: HelpOverlay(filter, top: cursor.moved(by: step)))
+        model.overlays.replaceTop(by: HelpOverlay(filter, top: frame(at: model.moment).visible.lowerBound + step))
     }
 
-    /// Returns the first visible row, which goes no further than to show the last one.
-    private func firstRow(of rows: [HelpRow], at moment: Moment) -> ListCursor {
-        ListCursor(top, of: rows.count - (moment.body.rows - 2) + 1)
+    private func goToNextTopic(in model: inout Model) {
+        let frame = frame(at: model.moment)
+        let starts = topics(at: model.moment).reduce(into: [0]) { $0.append($0[$0.count - 1] + $1.lines.count) }
+        let isAtEnd = frame.visible.upperBound == frame.lines.count
+        let next = isAtEnd ? nil : starts.first { $0 > frame.visible.lowerBound }
+        model.overlays.replaceTop(by: HelpOverlay(filter, top: next ?? 0))
     }
 
-    func rows(at moment: Moment) -> [HelpRow] {
-        let (columns, present) = (moment.size.columns, moment.run.present)
-        // On a narrow screen, a key has no column of its own.
-        let formWidth = moment.sizeClass == .narrow ? 0 : HelpOverlay.formWidth
-        let sentenceWidth = columns - formWidth - HelpOverlay.margins
-        return Help.groups(matching: filter.line, moment.symbols, isEtcd: present.kind.isEtcd)
-            .flatMap { $0.rows(left: formWidth, right: sentenceWidth, limits: moment.run.limits) }
-    }
-
-    func draw(_ moment: Moment, on canvas: inout Canvas) {
-        let rows = rows(at: moment)
-        let visible = rows.dropFirst(firstRow(of: rows, at: moment).index).prefix(moment.body.rows - 2)
-        let part = visible.count < rows.count ? "\(visible.startIndex + 1) to \(visible.endIndex) of \(rows.count)" : ""
-        let title = filter.text.isEmpty ? "Help" : "Help on '\(filter.line)'"
-        canvas.draw(moment.framed(moment.body, title: title, note: part), row: 1, column: 0)
-        for (offset, row) in visible.enumerated() {
-            draw(row, at: 2 + offset, cutMark: moment.symbols.ellipsis, on: &canvas)
+    /// Returns the lines of each topic that has what the user searches for.
+    private func topics(at moment: Moment) -> [(name: String, lines: [Frame.Line])] {
+        let isEtcd = moment.run.present.kind.isEtcd
+        return Help.topics(matching: filter.line, moment.symbols, isEtcd: isEtcd, course: moment.plan.parts).map {
+            topic in
+            (topic.name, topic.groups.flatMap { lines(of: $0, at: moment) })
         }
-        if rows.isEmpty { canvas.write("nothing has this name", row: 2, column: 2, style: .faint) }
     }
 
-    private func draw(_ row: HelpRow, at number: Int, cutMark mark: String, on canvas: inout Canvas) {
-        let edge = canvas.size.columns - 1
-        if row.isHeading {
-            canvas.write(row.left, row: number, column: 2, style: .plain.bold, limit: edge - 2)
-            return
+    /// Returns a group's lines. Its first column is as wide as its own forms need. On a narrow screen, a form has a row
+    /// of its own.
+    private func lines(of group: HelpGroup, at moment: Moment) -> [Frame.Line] {
+        let widths = group.entries.map { $0.form.width }.filter { $0 <= HelpOverlay.formWidthMax }
+        let formWidth = moment.sizeClass == .narrow ? 0 : widths.max() ?? 0
+        let start = formWidth + HelpOverlay.gap
+        return group.rows(left: formWidth, right: moment.size.columns - 2 - start, limits: moment.run.limits).map {
+            row in
+            guard !row.isHeading else { return Frame.Line([(row.left, .faint)], isHeading: true) }
+            let style: Style = row.isImpossible ? .faint : .plain
+            return Frame.Line([(row.left.padded(to: start), row.isImpossible ? style : style.bold), (row.right, style)])
         }
-        let isNarrow = SizeClass(canvas.size) == .narrow
-        let room = edge - (isNarrow ? 3 : 4)
-        canvas.write(
-            row.left, row: number, column: isNarrow ? 3 : 4, style: row.isImpossible ? .faint : .plain.bold,
-            limit: room, cutMark: mark)
-        let column = isNarrow ? 5 : 32
-        canvas.write(
-            row.right, row: number, column: column, style: row.isImpossible ? .faint : .plain, limit: edge - column,
-            cutMark: mark)
     }
+
+    func frame(at moment: Moment) -> Frame {
+        var frame = Frame(moment, title: filter.text.isEmpty ? "Help" : "Help on '\(filter.line)'")
+        frame.lines = topics(at: moment).flatMap { $0.lines }
+        frame.scrolling = .from(line: top)
+        frame.lack = "Nothing has this name."
+        return frame
+    }
+
+    func draw(_ moment: Moment, on canvas: inout Canvas) { frame(at: moment).draw(on: &canvas) }
 }

@@ -15,19 +15,24 @@ final class LessonList: Overlay {
     /// True if the `s` that has opened the list may be the first letter of a slowly typed command, such as `set`.
     private let mayContinueCommand: Bool
 
-    private init(chosen: Int, search: LineEditor?, mayContinueCommand: Bool = false) {
+    /// True if the list has opened by itself, so that a presenter's clicker must be able to pass it.
+    private let isOffered: Bool
+
+    private init(chosen: Int, search: LineEditor?, mayContinueCommand: Bool = false, isOffered: Bool = false) {
+        self.isOffered = isOffered
         self.mayContinueCommand = mayContinueCommand
         self.chosen = chosen
         self.search = search
     }
 
     /// Selects the first unfinished item from the one on the screen on, or the next part of a lecture.
-    convenience init(at moment: Moment, mayContinueCommand: Bool = false) {
+    convenience init(at moment: Moment, mayContinueCommand: Bool = false, isOffered: Bool = false) {
         let plan = moment.plan
         let onward = plan.parts.drop { $0.name != moment.courseItem }.first { !plan.isFinished($0) }
         let next = (plan.chosen.isEmpty ? onward : moment.nextItem) ?? plan.parts.first { !plan.isFinished($0) }
         self.init(
-            chosen: plan.parts.firstIndex { $0 == next } ?? 0, search: nil, mayContinueCommand: mayContinueCommand)
+            chosen: plan.parts.firstIndex { $0 == next } ?? 0, search: nil, mayContinueCommand: mayContinueCommand,
+            isOffered: isOffered)
     }
 
     convenience init(searching search: LineEditor) { self.init(chosen: 0, search: search) }
@@ -51,35 +56,40 @@ final class LessonList: Overlay {
 
     private func chosenPart(at moment: Moment) -> LecturePlan.Part? { parts(at: moment).dropFirst(chosen).first }
 
-    private func choice(_ id: String, key: String, _ index: Int) -> Action {
-        Action(id, keys: key) { $0.overlays.replaceTop(by: LessonList(chosen: index, search: self.search)) }
+    private func choice(_ id: ActionID, _ index: Int) -> Action {
+        Action(id) {
+            $0.overlays.replaceTop(by: LessonList(chosen: index, search: self.search, isOffered: self.isOffered))
+        }
     }
 
     func actions(at moment: Moment) -> [Action] {
         let parts = parts(at: moment)
         let cursor = ListCursor(chosen, of: parts.count)
         let part = chosenPart(at: moment)
+        let page = Frame(moment, title: "").height - 1
         let common = [
-            choice("up", key: "Up", cursor.moved(by: -1, wraps: true)),
-            choice("down", key: "Down", cursor.moved(by: 1, wraps: true)).label(.bar, text: "choose"),
-            Action("accept", keys: "Enter", "Page Down", body: start)
+            choice(.up, cursor.moved(by: -1, wraps: true)),
+            choice(.down, cursor.moved(by: 1, wraps: true)).label(.bar, text: "choose"),
+            choice(.pageUp, cursor.moved(by: -page)),
+            isOffered ? Action(.pageDown, body: start) : choice(.pageDown, cursor.moved(by: page)),
+            Action(.accept, body: start)
                 .label(.bar, text: part.map { "start the \($0.kind.rawValue)" })
                 .label(.browser, text: "start", isPrimary: true),
         ]
         guard search == nil else {
             let all = LessonList(chosen: moment.plan.parts.firstIndex { $0 == part } ?? 0, search: nil)
-            return [Action("close", keys: "Esc") { $0.overlays.replaceTop(by: all) }.closing(as: "show all")] + common
+            return [Action(.close) { $0.overlays.replaceTop(by: all) }.closing(as: "show all")] + common
         }
         let nextChapter = parts[chosen...].firstIndex { $0.chapter != part?.chapter }
-        return [Action("close", keys: "Esc", "s", "q") { $0.overlays.pop() }.closing()] + common + [
-            choice("top", key: "Home", 0),
-            choice("bottom", key: "End", cursor.count - 1),
-            choice("chapter", key: "Tab", nextChapter ?? 0)
+        return [Action(.close, also: ["s", "q"]) { $0.overlays.pop() }.closing()] + common + [
+            choice(.top, 0),
+            choice(.bottom, cursor.count - 1),
+            choice(.nextSection, nextChapter ?? 0)
                 .label(.bar, text: parts.last?.chapter == "" ? nil : "next chapter"),
-            Action("search", keys: "/") { $0.overlays.replaceTop(by: LessonList(searching: LineEditor())) }
+            Action(.search) { $0.overlays.replaceTop(by: LessonList(searching: LineEditor())) }
                 .label(.bar, text: "search"),
             // Otherwise the Enter after a typed command would start a lesson.
-            Action("command", keys: ":") { $0.openPrompt() },
+            Action(.command) { $0.openPrompt() },
         ]
     }
 
@@ -115,51 +125,46 @@ final class LessonList: Overlay {
         model.overlays.replaceTop(by: LessonList(chosen: cursor.moved(by: step), search: search))
     }
 
-    /// Returns the box, and for each of its items the index of the part; `nil` for a heading.
-    private func box(at moment: Moment) -> (box: ListBox, places: [Int?]) {
-        let plan = moment.plan
-        let isNarrow = moment.size.isUpright
-        let parts = parts(at: moment)
+    private func frame(at moment: Moment) -> Frame {
+        let (plan, parts) = (moment.plan, parts(at: moment))
+        var frame = Frame(moment, title: plan.hasAnswers ? "The course" : "Lessons")
         let remarks = plan.remarks
-        var (items, places): ([(name: String, text: String)], [Int?]) = ([], [])
         for (index, part) in parts.enumerated() {
             let beginsChapter = !part.chapter.isEmpty && (index == 0 || parts[index - 1].chapter != part.chapter)
             if beginsChapter, search == nil {
                 let own = parts.filter { $0.chapter == part.chapter }
-                items.append((part.chapter, "\(own.count(where: plan.isFinished)) of \(own.count) finished"))
-                places.append(nil)
+                let progress = "  \(own.count(where: plan.isFinished)) of \(own.count) finished"
+                frame.lines.append(Frame.Line([(part.chapter, .plain.bold), (progress, .faint)], isHeading: true))
             }
-            var title = isNarrow && part.kind != .lesson ? "\(part.kind.rawValue): \(part.title)" : part.title
-            if let remark = remarks[part.name] { title = "(\(remark)) \(title)" }
-            items.append((isNarrow ? "\(index + 1)" : part.kind == .story ? part.kind.rawValue : part.name, title))
-            places.append(index)
+            let rows = rows(of: part, remark: remarks[part.name], columns: frame.width, at: moment)
+            frame.lines += rows.map { Frame.Line($0, item: index) }
         }
-        let box = ListBox(
-            moment: moment, items: items, chosen: places.firstIndex(of: chosen), columns: (3, isNarrow ? 6 : 25),
-            itemRows: isNarrow ? 2 : 1, headings: Set(places.indices.filter { places[$0] == nil }))
-        return (box, places)
+        frame.chosen = chosen
+        frame.note = moment.fateOfCluster ?? chosenPart(at: moment)?.name ?? ""
+        frame.lack = "Nothing in the list has these words."
+        frame.footnote = plan.omission.map { Glyph.wrapped($0, columns: frame.width).map { [($0, .plain.bold)] } } ?? []
+        return frame
     }
 
-    func draw(_ moment: Moment, on canvas: inout Canvas) {
-        let ((box, places), parts) = (box(at: moment), parts(at: moment))
-        // The names of stories are too long for their column.
-        let story = chosenPart(at: moment).flatMap { $0.kind == .story && !moment.size.isUpright ? $0.name : nil }
-        let title = moment.plan.hasAnswers ? "The course" : "Lessons"
-        box.draw(title: title, note: story ?? moment.fateOfCluster ?? "", on: &canvas) { item in
-            places[item].map { moment.plan.isFinished(parts[$0]) } ?? false
+    /// Returns a part's tick and title, and after them its kind.
+    private func rows(of part: LecturePlan.Part, remark: String?, columns: Int, at moment: Moment) -> [StyledText] {
+        let tick = (moment.plan.isFinished(part) ? moment.symbols.tick : "").padded(to: moment.symbols.tick.width + 1)
+        let room = min(columns, LessonList.widthMax) - tick.width - "exercise".width
+        let titles = Glyph.wrapped(part.title + (remark.map { " (\($0))" } ?? ""), columns: room - 1)
+        // A finger needs two rows.
+        let gap = moment.size.isUpright && titles.count == 1 ? [""] : []
+        return (titles + gap).enumerated().map { row, title in
+            guard row == 0 else { return [("".padded(to: tick.width) + title, .plain)] }
+            return [(tick + title.padded(to: room), .plain), (part.kind.rawValue, .faint)]
         }
-        if parts.isEmpty { canvas.write("Nothing in the list has these words.", row: 2, column: 2, style: .faint) }
-        guard let omission = moment.plan.omission else { return }
-        // The frame's lower edge is in sight wherever the list is scrolled to.
-        canvas.write(
-            " \(omission) ", row: moment.body.rows, column: 2, style: .plain.bold, limit: moment.size.columns - 4,
-            cutMark: moment.symbols.ellipsis)
     }
 
-    func line(row: Int, column: Int, at moment: Moment) -> Int? {
-        let (box, places) = box(at: moment)
-        return box.item(row: row).flatMap { places[$0] }
-    }
+    /// The width beyond which a part's kind would be too far from its title.
+    private static let widthMax = 86
+
+    func draw(_ moment: Moment, on canvas: inout Canvas) { frame(at: moment).draw(on: &canvas) }
+
+    func line(row: Int, column: Int, at moment: Moment) -> Int? { frame(at: moment).item(atRow: row) }
 
     func chosenLine(at moment: Moment) -> String? { chosenPart(at: moment).map { "\($0.name): \($0.title)" } }
 }

@@ -27,10 +27,10 @@ final class LinkChoice: Overlay {
 
     func actions(at moment: Moment) -> [Action] {
         let links = (chosen.map { [$0] } ?? others(at: moment)).map { number in
-            Action("link \(number)", shownAs: "\(number)") { self.change(to: number, in: &$0) }
+            Action(.link, "\(number)", shownAs: "\(number)") { self.change(to: number, in: &$0) }
                 .label(.browser, text: "to n\(number)")
         }
-        let close = Action("close", keys: "Esc", "Enter") { $0.overlays.pop() }.closing(as: "done")
+        let close = Action(.close, also: ["Enter"]) { $0.overlays.pop() }.closing(as: "done")
         return [close, .legend(chosen.map { "\($0)" } ?? moment.digitRange, chosen == nil ? "cut" : "change the cut")]
             + links
     }

@@ -17,8 +17,8 @@ final class LossQuestion: Overlay {
 
     func actions(at moment: Moment) -> [Action] {
         [
-            Action("close", keys: "Esc", "n", body: cancel).closing(as: "cancel"),
-            Action("accept", keys: "y") { model in
+            Action(.close, also: ["n"], body: cancel).closing(as: "cancel"),
+            Action(.accept, keys: ["y"]) { model in
                 model.overlays.pop()
                 model.request(self.successor)
             }

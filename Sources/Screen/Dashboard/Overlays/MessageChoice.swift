@@ -58,15 +58,15 @@ final class MessageChoice: Overlay {
     func actions(at moment: Moment) -> [Action] {
         let isChosen = moment.chosenMessage != nil
         let choosing = [
-            Action("close", keys: "Esc") { $0.overlays.pop() }.closing(),
-            Action("next-message", keys: "*", "Tab", "Down") { MessageChoice.move(by: 1, in: &$0) }
+            Action(.close) { $0.overlays.pop() }.closing(),
+            Action(.nextMessage) { MessageChoice.move(by: 1, in: &$0) }
                 .label(.bar, .browser, text: isChosen ? "next" : nil),
-            Action("previous-message", keys: "Shift-Tab", "Up") { MessageChoice.move(by: -1, in: &$0) },
-            MessageChoice.keepingOpen("earlier", key: "Left").label(.bar, .browser, text: isChosen ? nil : "back"),
-            MessageChoice.keepingOpen("later", key: "Right").label(.bar, .browser, text: isChosen ? nil : "forward"),
+            Action(.previousMessage) { MessageChoice.move(by: -1, in: &$0) },
+            MessageChoice.keepingOpen(.earlier).label(.bar, .browser, text: isChosen ? nil : "back"),
+            MessageChoice.keepingOpen(.later).label(.bar, .browser, text: isChosen ? nil : "forward"),
         ]
-        let details = Action("accept", keys: "Enter", body: MessageChoice.inspect)
-        return choosing + changes(at: moment) + [details.label(.bar, .browser, text: isChosen ? "details" : nil)]
+        let fields = Action(.accept, body: MessageChoice.inspect).label(.bar, .browser, text: isChosen ? "fields" : nil)
+        return choosing + [fields] + changes(at: moment)
     }
 
     func click(_ target: MouseTarget?, in model: inout Model) { model.overlays.pop() }
@@ -76,12 +76,12 @@ final class MessageChoice: Overlay {
         let isPossible = sent != nil && moment.pastRefusal == nil
         let message = MessageReference.numbered(sent?.number ?? 0)
         let links = (sent?.message).map { [LinkReference(from: .node($0.from), to: .node($0.to))] } ?? []
-        let changes: [(key: String, text: String, command: Command)] = [
-            ("x", "drop", .messages(.drop, message)), ("d", "deliver", .messages(.deliver, message)),
-            ("D", "duplicate", .messages(.duplicate, message)), ("c", "cut its link", .links(.cut, links)),
+        let changes: [(id: ActionID, text: String, command: Command)] = [
+            (.drop, "drop", .messages(.drop, message)), (.deliver, "deliver", .messages(.deliver, message)),
+            (.duplicate, "duplicate", .messages(.duplicate, message)), (.cutLink, "cut link", .links(.cut, links)),
         ]
-        return changes.map { key, text, command in
-            Action(text, keys: key, needs: command.capability) { model in
+        return changes.map { id, text, command in
+            Action(id, needs: command.capability) { model in
                 guard sent != nil else { return model.reject("no message is chosen") }
                 guard isPossible else { return model.rejectPast() }
                 model.overlays.pop()
@@ -93,11 +93,11 @@ final class MessageChoice: Overlay {
     }
 
     /// Returns an action of the table, whose notice doesn't cover the name of the chosen message.
-    private static func keepingOpen(_ id: String, key: String) -> Action {
-        Action(id, keys: key) { model in
+    private static func keepingOpen(_ id: ActionID) -> Action {
+        Action(id) { model in
             let index = model.run.shownIndex
             model.say("")
-            Action.byID[id]?.attempt(in: &model)
+            KeyScope.cluster.action(id, at: model.moment)?.attempt(in: &model)
             if model.run.shownIndex != index { model.say("") }
         }
     }

@@ -91,6 +91,6 @@ extension Action {
 
     /// Returns a label for the key bar that describes several keys, and does nothing itself.
     static func legend(_ keys: String, _ text: String) -> Action {
-        Action("legend", shownAs: keys) { _ in }.label(.bar, text: text)
+        Action(.legend, shownAs: keys) { _ in }.label(.bar, text: text)
     }
 }

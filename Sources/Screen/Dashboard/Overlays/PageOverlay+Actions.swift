@@ -13,28 +13,28 @@ extension PageOverlay {
     func actions(at moment: Moment) -> [Action] {
         let layout = layout(at: moment)
         let (cursor, link) = (layout.cursor, layout.chosen?.link)
-        func choice(_ id: String, key: String, _ index: Int) -> Action {
-            Action(id, keys: key) { self.choose(index, in: &$0) }
+        func choice(_ id: ActionID, _ index: Int) -> Action {
+            Action(id) { self.choose(index, in: &$0) }
         }
-        let enter = Action("accept", keys: "Enter") { self.follow(link, in: &$0) }
+        let enter = Action(.accept) { self.follow(link, in: &$0) }
         let hasEncore = page == .summary && moment.plan.isOver && moment.plan.encore != nil
         return [
-            Action("close", keys: "Esc", "Backspace", "q") { $0.overlays.pop() }
+            Action(.close, also: ["Backspace", "q"]) { $0.overlays.pop() }
                 .button(.barEnd) { _ in Button("close", name: self.page == .audience ? "n" : "Esc") }
                 .label(.browser, text: "close"),
-            choice("up", key: "Up", cursor.moved(by: -1)).label(.browser, text: "up"),
-            choice("down", key: "Down", cursor.moved(by: 1)).label(.browser, text: "down"),
-            choice("top", key: "Home", 0),
-            choice("bottom", key: "End", cursor.moved(by: cursor.count)),
-            Action("earlier", keys: "Left") { $0.goBack(by: 1) },
-            Action("later", keys: "Right") { $0.run.goForward(by: 1) },
+            choice(.up, cursor.moved(by: -1)).label(.browser, text: "up"),
+            choice(.down, cursor.moved(by: 1)).label(.browser, text: "down"),
+            choice(.top, 0),
+            choice(.bottom, cursor.moved(by: cursor.count)),
+            Action(.earlier) { $0.goBack(by: 1) },
+            Action(.later) { $0.run.goForward(by: 1) },
             enter.label(.browser, text: page.effectOfEnter),
         ] + letters(on: layout, at: moment) + [
             // In the key bar, Enter comes last, because it comes and goes with the selected line.
             enter.label(.bar, text: layout.lines.isEmpty || link != nil ? page.effectOfEnter : nil),
-            Action("page-down", keys: "Page Down", body: turnForward)
+            Action(.pageDown, body: turnForward)
                 .button(.bar) { _ in hasEncore ? Button("more, then the encore", name: "n") : nil },
-            Action("page-up", keys: "Page Up") {
+            Action(.pageUp) {
                 let isAtStart = self.page == .summary && cursor.index == 0
                 isAtStart ? $0.overlays.pop() : self.choose(cursor.moved(by: -10), in: &$0)
             },
@@ -89,32 +89,41 @@ extension PageOverlay {
         case (.messages, _): letters(forMessage: nil, at: moment)
         case (.rules, _):
             [
-                letter("w", "watch why it exists") { self.playStory(layout.cursor.index, in: &$0) },
-                letter("x", "on or off", needs: .rules) { self.switchRule(layout.cursor.index, in: &$0) }
+                letter(.watchRule, "watch why it exists") { self.playStory(layout.cursor.index, in: &$0) }
+                    .label(.bar, text: story(inRow: layout.cursor.index) == nil ? nil : "watch why it exists"),
+                letter(.switchRule, "on or off", needs: .rules) { self.switchRule(layout.cursor.index, in: &$0) }
                     .label(.bar, text: RulesPage.rows[layout.cursor.index]?.rule == nil ? nil : "on or off"),
             ]
-                + (RulesPage.rows[layout.cursor.index]?.rule == nil
-                    ? [.legend("Down", "choose a rule to switch off")] : [])
+                + wayToSwitch(from: layout.cursor.index)
         case (.audience, _):
             [
-                letter("u", "use the cluster or not") { $0.order(.play($0.classroom.audience?.canPlay != true)) },
-                letter("f", "any text or a list") { $0.order(.free($0.classroom.audience?.isFree != true)) },
-                letter("x", "close the web page") { $0.order(.close) },
+                letter(.audienceUse, "use the cluster or not") {
+                    $0.order(.play($0.classroom.audience?.canPlay != true))
+                },
+                letter(.audienceText, "any text or a list") { $0.order(.free($0.classroom.audience?.isFree != true)) },
+                letter(.audienceClose, "close the web page") { $0.order(.close) },
             ]
         default: []
         }
     }
 
-    private func letter(_ key: String, _ text: String, needs: Capability? = nil, body: @escaping Action.Body) -> Action
+    /// Names the key that leads to a rule with a switch, unless the row has one.
+    private func wayToSwitch(from row: Int) -> [Action] {
+        guard RulesPage.rows[row]?.rule == nil else { return [] }
+        let isBelow = RulesPage.rows[row...].contains { $0?.rule != nil }
+        return [.legend((isBelow ? ActionID.down : .up).key, "choose a rule to switch off")]
+    }
+
+    private func letter(_ id: ActionID, _ text: String, needs: Capability? = nil, body: @escaping Action.Body) -> Action
     {
-        Action(text, keys: key, needs: needs, body: body).label(.bar, .browser, text: text)
+        Action(id, needs: needs, body: body).label(.bar, .browser, text: text)
     }
 
     private func letters(forMessage number: UInt64?, at moment: Moment) -> [Action] {
-        func action(_ key: String, _ text: String, _ command: @escaping @Sendable (UInt64, LinkState) -> Command)
+        func action(_ id: ActionID, _ text: String, _ command: @escaping @Sendable (UInt64, LinkState) -> Command)
             -> Action
         {
-            letter(key, text, needs: .messages) { model in
+            letter(id, text, needs: .messages) { model in
                 guard let number else { return }
                 guard model.moment.pastRefusal == nil else { return model.rejectPast() }
                 let state = model.run.clusterState
@@ -126,20 +135,22 @@ extension PageOverlay {
             .label(.bar, .browser, text: moment.pastRefusal == nil ? text : nil)
         }
         return [
-            action("d", "deliver") { number, _ in .messages(.deliver, .numbered(number)) },
-            action("x", "drop") { number, _ in .messages(.drop, .numbered(number)) },
-            action("D", "duplicate") { number, _ in .messages(.duplicate, .numbered(number)) },
-            action("h", "hold its link") { _, link in
+            action(.deliver, "deliver") { number, _ in .messages(.deliver, .numbered(number)) },
+            action(.drop, "drop") { number, _ in .messages(.drop, .numbered(number)) },
+            action(.duplicate, "duplicate") { number, _ in .messages(.duplicate, .numbered(number)) },
+            action(.holdLink, "hold its link") { _, link in
                 let oneWay = LinkReference(from: .node(link.from), to: .node(link.to), isBothWays: false)
                 return .links(link.isHeld ? .release : .hold, [oneWay])
             },
         ]
     }
 
+    /// Returns the rule whose story a row has. The page opens on a heading, which stands for the rule below it.
+    private func story(inRow row: Int) -> Rule? { (RulesPage.rows[row] ?? RulesPage.rows[row + 1])?.rule }
+
     private func playStory(_ row: Int, in model: inout Model) {
-        // The page opens on a heading, which stands for the rule below it.
-        guard let rule = (RulesPage.rows[row] ?? RulesPage.rows[row + 1])?.rule else {
-            return model.reject("choose a rule with a check mark first")
+        guard let rule = story(inRow: row) else {
+            return model.reject("this rule has no story: choose one that can be switched off")
         }
         model.demonstrate(.story(RuleStory(of: rule, keepsRule: false), isInCourse: false))
     }

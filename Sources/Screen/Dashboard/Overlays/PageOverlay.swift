@@ -9,8 +9,8 @@ final class PageOverlay: Overlay {
     let page: Page
     private let chosen: Int
 
-    /// The height of the box below a page that cuts its lines. It has the whole selected line.
-    private static let wholeLineRows = 6
+    /// The most rows of one line, and the letters that they can take in any window.
+    private static let wrapMax = (rows: 4, letters: 1_000)
 
     init(_ page: Page, chosen: Int = 0) {
         self.page = page
@@ -20,65 +20,74 @@ final class PageOverlay: Overlay {
     var traits: OverlayTraits { OverlayTraits(covers: .part, passes: .pageKeys, page: page) }
 
     struct Layout {
-        let area: Rect
         let lines: [Page.Line]
         let cursor: ListCursor
 
         var chosen: Page.Line? { lines.dropFirst(cursor.index).first }
-        var visible: Range<Int> { cursor.visible(in: area.size.rows - 2) }
     }
 
-    /// Returns the page's place and its lines. It covers as much of the panes as it needs.
-    /// On a narrow screen it covers everything.
     func layout(at moment: Moment) -> Layout {
-        var area = BodyView(moment).area
-        let lines = page.lines(at: moment, columns: area.size.columns - 4)
-        if moment.size.isUpright {
-            let isCut = lines.contains { Glyph.width(of: $0.text) > area.size.columns - 4 }
-            area = Rect(row: 1, column: 0, size: moment.body)
-            if isCut { area.size.rows -= PageOverlay.wholeLineRows }
-        } else {
-            // Cover at least the lower half, so that the page doesn't move while it grows.
-            _ = area.takeTop(max(0, area.size.rows - max(lines.count + 2, area.size.rows / 2)))
+        let lines = page.lines(at: moment, columns: moment.size.columns - 2)
+        return Layout(lines: lines, cursor: ListCursor(chosen, of: lines.count))
+    }
+
+    /// Returns the page's frame. It leaves the rows above it to the nodes, if all of them fit there.
+    private func frame(at moment: Moment, below header: Canvas?) -> Frame {
+        let layout = layout(at: moment)
+        let width = moment.size.columns - 2
+        let lines = layout.lines.enumerated().flatMap { index, line in
+            rows(of: line, columns: width + 1).map { Frame.Line($0, item: index, isHeading: line.isHeading) }
         }
-        return Layout(area: area, lines: lines, cursor: ListCursor(chosen, of: lines.count))
+        var footnote: [StyledText] = []
+        if layout.lines.contains(where: { $0.detail != nil }) {
+            let detail = Glyph.wrapped(layout.chosen?.detail ?? "", columns: width)
+            footnote = ([""] + (detail.isEmpty ? [""] : detail)).map { [($0, .plain)] }
+        }
+        var area = BodyView(moment).area
+        // A page covers at least the lower half, so that it doesn't move while it grows.
+        let free = area.size.rows - max(1 + lines.count + footnote.count, area.size.rows / 2)
+        let showsNodes = header == nil && !moment.size.isUpright && moment.lens?.hidesCluster != true
+        if showsNodes, free > moment.clusterState.nodes.count { _ = area.takeTop(free) }
+        var frame = Frame(moment, title: page.title(at: moment), in: area)
+        (frame.lines, frame.chosen, frame.footnote) = (lines, layout.cursor.index, footnote)
+        frame.headerRows = header?.size.rows ?? 0
+        frame.lack = "Nothing to show yet."
+        return frame
+    }
+
+    /// Wraps the last piece of a line that is too long. Its further rows begin below that piece, if they have room there.
+    private func rows(of line: Page.Line, columns: Int) -> [StyledText] {
+        guard line.detail == nil, line.pieces.width > columns, let last = line.pieces.last else { return [line.pieces] }
+        let head = Array(line.pieces.dropLast())
+        let hasRoom = 3 * head.width <= 2 * columns
+        let indent = hasRoom ? head.width : 2
+        let parts = Glyph.wrapped(String(last.text.prefix(PageOverlay.wrapMax.letters)), columns: columns - indent)
+        var texts = Array(parts.prefix(PageOverlay.wrapMax.rows - 1))
+        if parts.count > texts.count { texts.append(parts.dropFirst(texts.count).joined(separator: " ")) }
+        var rows: [StyledText] = texts.map { [(String(repeating: " ", count: indent), .plain), ($0, last.style)] }
+        guard hasRoom, let first = texts.first else { return [head] + rows }
+        rows[0] = head + [(first, last.style)]
+        return rows
+    }
+
+    private func header(at moment: Moment) -> Canvas? {
+        page.header(at: moment).flatMap { 3 * $0.size.rows < BodyView(moment).area.size.rows ? $0 : nil }
     }
 
     func draw(_ moment: Moment, on screen: inout Canvas) {
-        let (layout, symbols) = (layout(at: moment), moment.symbols)
-        var canvas = Canvas(layout.area.size)
-
-        let switches = moment.clusterState.shows(.settings) ? ("\(symbols.tick) on, ", ", OFF switched off") : ("", "")
-        let legend = page == .rules ? "\(switches.0)\(symbols.atWork) used just now\(switches.1)" : ""
-        canvas.frame(title: page.title, note: legend)
-        let edge = canvas.size.columns - 2
-        for (row, index) in zip(1..., layout.visible) {
-            canvas.write(layout.lines[index].pieces, row: row, column: 2, limit: edge - 2, cutMark: symbols.ellipsis)
-            guard index == layout.cursor.index else { continue }
-            canvas.write(symbols.selection, row: row, column: 1, style: .plain.bold)
-            if layout.chosen?.link != nil { canvas.restyle(row: row, columns: 2..<edge) { $0.isUnderlined = true } }
-        }
-        if layout.lines.isEmpty { canvas.write("nothing to show yet", row: 1, column: 2, style: .faint) }
-        screen.draw(canvas, row: layout.area.row, column: layout.area.column)
-        guard moment.size.isUpright, layout.area.size.rows < moment.body.rows else { return }
-        screen.draw(box(for: layout.chosen?.text ?? "", at: moment), row: layout.area.rows.upperBound, column: 0)
-    }
-
-    private func box(for text: String, at moment: Moment) -> Canvas {
-        let size = Size(rows: PageOverlay.wholeLineRows, columns: moment.size.columns)
-        var canvas = moment.framed(size, title: "The chosen line")
-        for (row, line) in zip(1...canvas.inside.rows, Glyph.wrapped(text, columns: size.columns - 4)) {
-            canvas.write(line, row: row, column: 2)
-        }
-        return canvas
+        let header = header(at: moment)
+        let (frame, body) = (frame(at: moment, below: header), BodyView(moment))
+        var rest = body.area
+        let above = rest.takeTop(frame.area.row - body.area.row)
+        if above.size.rows > 0 { body.picture.drawNodes(in: above, on: &screen) }
+        frame.draw(on: &screen)
+        if let header { screen.draw(header, row: frame.inside.row, column: 0) }
     }
 
     func chosenLine(at moment: Moment) -> String? { layout(at: moment).chosen?.text ?? "" }
 
     func line(row: Int, column: Int, at moment: Moment) -> Int? {
-        let layout = layout(at: moment)
-        guard layout.area.contains(row: row, column: column), row > layout.area.row else { return nil }
-        return layout.visible.dropFirst(row - layout.area.row - 1).first
+        frame(at: moment, below: header(at: moment)).item(atRow: row)
     }
 
     func click(_ target: MouseTarget?, in model: inout Model) {

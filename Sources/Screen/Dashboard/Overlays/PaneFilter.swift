@@ -23,9 +23,9 @@ final class PaneFilter: Overlay {
 
     func actions(at moment: Moment) -> [Action] {
         [
-            Action("close", keys: "Esc", body: close)
+            Action(.close, body: close)
                 .label(.barEnd, text: "show all \(subject.rawValue)").label(.browser, text: "show all"),
-            Action("accept", keys: "Enter") { $0.overlays.pop() }
+            Action(.accept) { $0.overlays.pop() }
                 .label(.bar, text: "keep the filter").label(.browser, text: "keep"),
         ]
     }

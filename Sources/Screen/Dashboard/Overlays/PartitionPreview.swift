@@ -45,19 +45,19 @@ final class PartitionPreview: Overlay {
     func actions(at moment: Moment) -> [Action] {
         let moves = moment.clusterState.nodes.map { Int($0.id.rawValue) }.map { number in
             // In a scene, the nodes themselves are buttons.
-            Action("move \(number)", shownAs: "\(number)") { self.move(number, in: &$0) }
+            Action(.move, "\(number)", shownAs: "\(number)") { self.move(number, in: &$0) }
                 .label(.browser, text: moment.needsCells ? "move n\(number)" : nil)
         }
         return [
-            Action("close", keys: "Esc", body: close).closing(as: "cancel"),
-            Action("accept", keys: "|", "Enter", body: apply)
+            Action(.close, body: close).closing(as: "cancel"),
+            Action(.accept, keys: ["|", "Enter"], body: apply)
                 .label(
                     .bar,
                     text: isInForce(at: moment) ? nil : "apply"
                 )
                 .button(.browser) { _ in Button("cut the network here", name: "Enter", isPrimary: true) },
             .legend(moment.digitRange, "move a node"),
-            Action("mode", keys: "M", needs: .options) {
+            Action(.mode, needs: .options) {
                 $0.dismissNotices()
                 Action.switchMode(in: &$0)
             }

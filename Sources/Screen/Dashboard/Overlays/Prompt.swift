@@ -43,7 +43,7 @@ struct Prompt: Sendable {
     func actions(at moment: Moment, overlay: @escaping @Sendable (Prompt) -> any Overlay) -> [Action] {
         let completion = Completion(of: line.head, in: moment.run.present)
         let words = completion.candidates.map { word in
-            Action("complete \(word)") {
+            Action(.complete, word) {
                 var prompt = self
                 prompt.line.complete(replacing: completion.typed.count, with: word)
                 $0.overlays.replaceTop(by: overlay(prompt.edited(by: .character(" "), in: $0.present)))
@@ -51,9 +51,9 @@ struct Prompt: Sendable {
             .label(.browser, text: word)
         }
         return words + [
-            Action("up", keys: "Up") { $0.overlays.replaceTop(by: overlay(edited(by: .up, in: $0.present))) }
+            Action(.up) { $0.overlays.replaceTop(by: overlay(edited(by: .up, in: $0.present))) }
                 .label(.browser, text: "earlier"),
-            Action("drop", keys: "Ctrl-C") {
+            Action(.discardLine) {
                 $0.say("")
                 $0.overlays.pop()
                 if !line.text.isEmpty { $0.overlays.push(overlay(Prompt(after: history))) }

@@ -14,8 +14,8 @@ final class PromptOverlay: Overlay {
 
     func actions(at moment: Moment) -> [Action] {
         [
-            Action("close", keys: "Esc", "Ctrl-G") { $0.overlays.pop() }.label(.browser, text: "cancel"),
-            Action("accept", keys: "Enter", body: submit).label(.browser, text: "run", isPrimary: true),
+            Action(.close, also: ["Ctrl-G"]) { $0.overlays.pop() }.label(.browser, text: "cancel"),
+            Action(.accept, body: submit).label(.browser, text: "run", isPrimary: true),
         ] + prompt.actions(at: moment) { PromptOverlay($0) }
     }
 

@@ -21,11 +21,14 @@ final class QuestionList: Overlay {
     }
 
     func actions(at moment: Moment) -> [Action] {
-        [
-            Action("close", keys: "Esc") { $0.overlays.pop() }.closing(),
-            Action("up", keys: "Up") { self.scroll(by: -1, in: &$0) },
-            Action("down", keys: "Down") { self.scroll(by: 1, in: &$0) }.label(.bar, text: "choose"),
-            Action("accept", keys: "Enter", "Page Down") { self.click(.line(self.chosen), in: &$0) }
+        let page = Frame(moment, title: "").height - 1
+        return [
+            Action(.close) { $0.overlays.pop() }.closing(),
+            Action(.up) { self.scroll(by: -1, in: &$0) },
+            Action(.down) { self.scroll(by: 1, in: &$0) }.label(.bar, text: "choose"),
+            Action(.pageUp) { self.scroll(by: -page, in: &$0) },
+            Action(.pageDown) { self.scroll(by: page, in: &$0) },
+            Action(.accept) { self.click(.line(self.chosen), in: &$0) }
                 .label(.bar, .browser, text: "play the answer", isPrimary: true),
         ]
     }
@@ -42,22 +45,27 @@ final class QuestionList: Overlay {
     }
 
     func scroll(by step: Int, in model: inout Model) {
-        model.overlays.replaceTop(by: QuestionList(filter, chosen: box(at: model.moment).cursor.moved(by: step)))
+        model.overlays.replaceTop(
+            by: QuestionList(filter, chosen: ListCursor(chosen, of: questions.count).moved(by: step)))
     }
 
-    private func box(at moment: Moment) -> ListBox {
-        let items = questions.map { (name: "\($0.number)", text: $0.text) }
-        return ListBox(
-            moment: moment, items: items, chosen: chosen, columns: (2, 6), itemRows: moment.size.isUpright ? 2 : 1)
+    private func frame(at moment: Moment) -> Frame {
+        var frame = Frame(moment, title: "Questions: type a word")
+        let indent = 4
+        frame.lines = questions.enumerated().flatMap { index, question in
+            Glyph.wrapped(question.text, columns: frame.width - indent).enumerated().map { row, text in
+                let number = (row == 0 ? "\(question.number)" : "").padded(to: indent)
+                return Frame.Line([(number, .faint), (text, .plain)], item: index)
+            }
+        }
+        frame.chosen = chosen
+        frame.note = moment.fateOfCluster ?? ""
+        frame.lack = "No question has these words."
+        return frame
     }
 
-    func draw(_ moment: Moment, on canvas: inout Canvas) {
-        let box = box(at: moment)
-        let note = box.visible.count < questions.count ? "\(box.visible.count) of \(questions.count)" : ""
-        box.draw(title: "Questions: type a word", note: moment.fateOfCluster ?? note, on: &canvas)
-        if questions.isEmpty { canvas.write("No question has these words.", row: 2, column: 2, style: .faint) }
-    }
+    func draw(_ moment: Moment, on canvas: inout Canvas) { frame(at: moment).draw(on: &canvas) }
 
-    func line(row: Int, column: Int, at moment: Moment) -> Int? { box(at: moment).item(row: row) }
+    func line(row: Int, column: Int, at moment: Moment) -> Int? { frame(at: moment).item(atRow: row) }
     func chosenLine(at moment: Moment) -> String? { questions.dropFirst(chosen).first?.text }
 }

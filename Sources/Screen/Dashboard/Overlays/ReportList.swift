@@ -7,9 +7,6 @@ final class ReportList: Overlay {
     private let report: CourseReport
     private let chosen: Int
 
-    /// A line of the list, with the index of the suggestion that it belongs to.
-    private typealias Line = (text: String, style: Style, suggestion: Int?)
-
     init(_ report: CourseReport, chosen: Int? = nil) {
         self.report = report
         self.chosen = chosen ?? report.advised
@@ -21,17 +18,17 @@ final class ReportList: Overlay {
 
     func actions(at moment: Moment) -> [Action] {
         [
-            Action("close", keys: "Esc", "q", "p", "Page Up") { $0.overlays.pop() }.closing(),
-            Action("up", keys: "Up") { self.scroll(by: -1, in: &$0) },
-            Action("down", keys: "Down") { self.scroll(by: 1, in: &$0) }.label(.bar, text: "choose"),
-            Action("top", keys: "Home") { self.scroll(by: -self.chosen, in: &$0) },
-            Action("bottom", keys: "End") { self.scroll(by: self.report.suggestions.count, in: &$0) },
-            Action("accept", keys: "Enter", "Page Down", "n") { self.follow(self.chosen, in: &$0) }
+            Action(.close, also: ["q", "p", "Page Up"]) { $0.overlays.pop() }.closing(),
+            Action(.up) { self.scroll(by: -1, in: &$0) },
+            Action(.down) { self.scroll(by: 1, in: &$0) }.label(.bar, text: "choose"),
+            Action(.top) { self.scroll(by: -self.chosen, in: &$0) },
+            Action(.bottom) { self.scroll(by: self.report.suggestions.count, in: &$0) },
+            Action(.accept, also: ["Page Down", "n"]) { self.follow(self.chosen, in: &$0) }
                 .label(.bar, .browser, text: "open", isPrimary: true),
-            Action("course", keys: "s") { $0.overlays.show(LessonList(at: $0.moment)) }.label(.bar, text: "course"),
+            Action(.lessons) { $0.overlays.show(LessonList(at: $0.moment)) }.label(.bar, text: "course"),
             // Otherwise the Enter after a typed command would start a lesson.
-            Action("command", keys: ":") { $0.openPrompt() },
-        ] + report.suggestions.indices.map { index in Action("suggestion \(index)") { self.follow(index, in: &$0) } }
+            Action(.command) { $0.openPrompt() },
+        ] + report.suggestions.indices.map { index in Action(.suggestion, "\(index)") { self.follow(index, in: &$0) } }
     }
 
     private func follow(_ index: Int, in model: inout Model) {
@@ -54,34 +51,26 @@ final class ReportList: Overlay {
         model.overlays.replaceTop(by: ReportList(report, chosen: cursor.moved(by: step)))
     }
 
-    /// Returns the lines that fit. The list scrolls as late as possible, so that the summary stays in sight.
-    private func visibleLines(at moment: Moment) -> ArraySlice<Line> {
-        func wrapped(_ text: String, indent: String = "", _ style: Style, of suggestion: Int?) -> [Line] {
-            Glyph.wrapped(text, columns: moment.size.columns - 4 - indent.count).map {
-                (indent + $0, style, suggestion)
+    private func frame(at moment: Moment) -> Frame {
+        var frame = Frame(moment, title: report.title)
+        func wrapped(_ text: String, indent: String = "", _ style: Style, of suggestion: Int?) -> [Frame.Line] {
+            Glyph.wrapped(text, columns: frame.width - indent.count).map {
+                Frame.Line([(indent + $0, style)], item: suggestion)
             }
         }
-        var lines = wrapped(report.summary, .plain.bold, of: nil) + [("", .plain, nil)]
+        var lines = wrapped(report.summary, .plain.bold, of: nil) + [Frame.Line([])]
         for (index, suggestion) in report.suggestions.enumerated() {
-            lines += wrapped(suggestion.text, index == chosen ? .plain.bold.filled : .plain.bold, of: index)
+            lines += wrapped(suggestion.text, .plain.bold, of: index)
             lines += suggestion.reasons.flatMap { wrapped($0, indent: "  ", .plain, of: index) }
         }
-        let room = max(1, moment.body.rows - 2)
-        let own = lines.indices.filter { lines[$0].suggestion == chosen }.prefix(room)
-        return lines[ListCursor(own.last ?? 0, of: lines.count).visible(in: room, isCentred: false)]
+        // The summary stays in sight as long as possible.
+        (frame.lines, frame.chosen, frame.scrolling) = (lines, chosen, .late)
+        return frame
     }
 
-    func draw(_ moment: Moment, on canvas: inout Canvas) {
-        let lines = visibleLines(at: moment)
-        let hasMore = lines.last?.suggestion != report.suggestions.count - 1
-        let frame = moment.framed(moment.body, title: report.title, note: hasMore ? "more below" : "")
-        canvas.draw(frame, row: 1, column: 0)
-        for (row, line) in zip(2..., lines) { canvas.write(line.text, row: row, column: 2, style: line.style) }
-    }
+    func draw(_ moment: Moment, on canvas: inout Canvas) { frame(at: moment).draw(on: &canvas) }
 
-    func line(row: Int, column: Int, at moment: Moment) -> Int? {
-        row < 2 ? nil : visibleLines(at: moment).dropFirst(row - 2).first?.suggestion
-    }
+    func line(row: Int, column: Int, at moment: Moment) -> Int? { frame(at: moment).item(atRow: row) }
 
     func chosenLine(at moment: Moment) -> String? {
         let suggestion = report.suggestions[chosen]

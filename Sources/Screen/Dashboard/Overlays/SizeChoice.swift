@@ -19,9 +19,9 @@ final class SizeChoice: Overlay {
 
     func actions(at moment: Moment) -> [Action] {
         let choices = offered.map { [("y", "yes", $0)] } ?? [("3", "three nodes", 3), ("5", "five nodes", 5)]
-        return [Action("close", keys: "Esc") { self.choose(nil, in: &$0) }.closing(as: "cancel")]
+        return [Action(.close) { self.choose(nil, in: &$0) }.closing(as: "cancel")]
             + choices.map { key, text, count in
-                Action("size \(count)", keys: key) { self.choose(count, in: &$0) }.label(.bar, .browser, text: text)
+                Action(.size, "\(count)", keys: [key]) { self.choose(count, in: &$0) }.label(.bar, .browser, text: text)
             }
     }
 

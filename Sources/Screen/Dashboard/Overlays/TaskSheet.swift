@@ -19,31 +19,33 @@ final class TaskSheet: Overlay {
         election. The other keys are listed below the nodes. You needn't wait for a move's animation.
         """
 
-    private func lines(at moment: Moment) -> [StyledText] {
-        guard let task = moment.activity.task else { return [] }
+    private func frame(at moment: Moment) -> Frame {
+        var frame = Frame(moment, title: moment.activity.task?.heading ?? "")
+        guard let task = moment.activity.task else { return frame }
         let hints = moment.hintsOfTask.map { ("Hint: " + $0, Style.plain.bold) }
         let trouble = task.hasTrouble ? [(moment.verdictOnTask ?? "", Style.fault)] : []
-        let paragraphs = task.paragraphs.map { ($0, Style.plain) } + [(TaskSheet.manual, .faint)] + trouble + hints
-        return Array(
-            paragraphs.map { text, style in
-                Glyph.wrapped(text, columns: moment.size.columns - 4).map { [($0, style)] as StyledText }
-            }.joined(separator: [[]]))
+        let texts = task.paragraphs.map { ($0, Style.plain) } + [(TaskSheet.manual, .faint)] + trouble + hints
+        let paragraphs = texts.map { text, style in
+            Glyph.wrapped(text, columns: frame.width).map { [($0, style)] as StyledText }
+        }
+        let goals = GoalsView(moment).lines(ofGoalsOf: task, sharesLines: false)
+        frame.lines = ([goals] + paragraphs).filter { !$0.isEmpty }.joined(separator: [[]]).map { Frame.Line($0) }
+        frame.scrolling = .from(line: top)
+        return frame
     }
 
-    private func firstLine(at moment: Moment) -> Int {
-        max(0, min(top, lines(at: moment).count - (moment.body.rows - 2)))
-    }
+    private func firstLine(at moment: Moment) -> Int { frame(at: moment).visible.lowerBound }
 
     func actions(at moment: Moment) -> [Action] {
         [
-            Action("accept", keys: "Enter") { $0.overlays.pop() }.label(.bar, text: "go to the nodes"),
-            Action("hint", keys: "h") { $0.showHint() }.label(.bar, .browser, text: moment.activity.task?.hintLabel),
-            Action("solution", keys: "G") { $0.playSolution() }.label(.bar, text: moment.activity.task?.solutionLabel),
-            Action("up", keys: "Up") { self.scroll(by: -1, in: &$0) }.label(
+            Action(.accept) { $0.overlays.pop() }.label(.bar, text: "go to the nodes"),
+            Action(.hint) { $0.showHint() }.label(.bar, .browser, text: moment.activity.task?.hintLabel),
+            Action(.solution) { $0.playSolution() }.label(.bar, text: moment.activity.task?.solutionLabel),
+            Action(.up) { self.scroll(by: -1, in: &$0) }.label(
                 .bar, text: firstLine(at: moment) > 0 ? "more" : nil),
-            Action("down", keys: "Down") { self.scroll(by: 1, in: &$0) },
-            Action("close", keys: "Esc") { $0.overlays.pop() }.closing(),
-            Action("go-on", keys: "Space") {
+            Action(.down) { self.scroll(by: 1, in: &$0) },
+            Action(.close) { $0.overlays.pop() }.closing(),
+            Action(.goOn) {
                 $0.overlays.pop()
                 if $0.run.activity.task?.hints.step?.move == .thaw { $0.order(.thaw) }
             },
@@ -54,13 +56,5 @@ final class TaskSheet: Overlay {
         model.overlays.replaceTop(by: TaskSheet(top: firstLine(at: model.moment) + step))
     }
 
-    func draw(_ moment: Moment, on canvas: inout Canvas) {
-        let title = moment.activity.task?.heading ?? ""
-        canvas.draw(moment.framed(moment.body, title: title, note: ""), row: 1, column: 0)
-        for (offset, line) in lines(at: moment).dropFirst(firstLine(at: moment)).prefix(moment.body.rows - 2)
-            .enumerated()
-        {
-            canvas.write(line, row: 2 + offset, column: 2, limit: moment.size.columns - 4)
-        }
-    }
+    func draw(_ moment: Moment, on canvas: inout Canvas) { frame(at: moment).draw(on: &canvas) }
 }

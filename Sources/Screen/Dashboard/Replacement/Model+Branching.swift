@@ -39,7 +39,7 @@ extension Model {
             return reject(moment.pastRefusal ?? Run.pastNotice)
         }
         run.showMoment(after: run.chronicle.timeline.index(ofSequence: nearest))
-        reject("\(obstacle.reason.text): now at \(run.now.clockText), the nearest that works")
+        reject("\(obstacle.reason.text): now at \(run.now.historyTime), the nearest that works")
     }
 
     /// Continues on the nodes of a branch.

@@ -17,9 +17,12 @@ extension Screen {
 
     /// All keys that work over the cluster now, with their help, by group.
     package var allButtons: [(title: String, buttons: [Button])] {
-        Action.groups.map { title, actions in
-            let buttons = actions.filter { !$0.keys.isEmpty }.compactMap { action in
-                let node = action.namedKey?.digit.map { clusterState[NodeID($0)] }
+        let scope = KeyScope.at(moment)
+        let shared = moment.lens == nil ? Action.inPanes : Action.inViews
+        return (Action.globalGroups + [("Here", scope.own + shared)]).map { title, actions in
+            let buttons = actions.filter { !$0.help.sentence.isEmpty }.compactMap { action -> Button? in
+                guard let key = action.namedKey, scope.action(for: key, at: moment)?.id == action.id else { return nil }
+                let node = key.digit.map { clusterState[NodeID($0)] }
                 let text = node.map { $0.map { "Select \($0.id)." } } ?? action.help.sentence
                 return action.label(.browser, text: text).button(on: .browser, at: moment)
             }

@@ -1,6 +1,7 @@
 import Canvas
 import Moment
 import Painter
+import Script
 import Views
 
 /// The last lines of the screen: the timeline and the history, the prompt or the notice, and the keys or the prompt's hints.
@@ -10,6 +11,8 @@ struct Footer: View {
     let overlay: (any Overlay)?
     /// True while a page or a list covers the picture.
     let isCovered: Bool
+    /// The keys of the view, or of the pane that has the focus.
+    let frameKeys: [Button]
 
     private var size: Size { moment.size }
     private var notice: Notice { moment.run.notice }
@@ -45,8 +48,8 @@ struct Footer: View {
     private var noticeLines: [String] {
         guard !notice.text.isEmpty else { return [question ?? ""] }
         let mustBeWhole = notice.isTrouble || !notice.recipes.isEmpty
-        guard mustBeWhole, overlay == nil, notice.text.width >= size.columns else { return [notice.text] }
-        let lines = Glyph.wrapped(notice.text, columns: size.columns - 1)
+        guard mustBeWhole, overlay == nil, notice.text.width >= size.columns else { return [notice.sentence] }
+        let lines = Glyph.wrapped(notice.sentence, columns: size.columns - 1)
         return [lines[0], lines.dropFirst().joined(separator: " ")]
     }
 
@@ -59,7 +62,8 @@ struct Footer: View {
         let hasLongNotice = moment.display.hasButtons && notice.text.width > size.columns
         if hasPromptRow || hasLongNotice || !keyBar.upper.isEmpty { rows = rows.dropLast() }
         return HistoryView(
-            moment, layout, rows: rows, isCovered: isCovered, isTimelineCovered: noticeRows.overlaps(rows))
+            moment, layout, keys: frameKeys, rows: rows, isCovered: isCovered,
+            isTimelineCovered: noticeRows.overlaps(rows))
     }
 
     func draw(with keyBar: KeyBar, on canvas: inout Canvas) {
@@ -73,11 +77,11 @@ struct Footer: View {
         for (row, line) in zip(noticeRows, noticeLines) {
             let keysStart = row == lastRow ? keyBar.lower.first?.columns.lowerBound : nil
             let end = keysStart.map { $0 - 1 } ?? size.columns
-            canvas.fill(row: row, columns: 0..<end)
-            canvas.write(line, row: row, column: 1, style: style, limit: end - 1, cutMark: symbols.ellipsis)
+            canvas.fill(row: row, columns: 0..<end, style: Style(on: .bar))
+            canvas.write(line, row: row, column: 1, style: style.on(.bar), limit: end - 1, cutMark: symbols.ellipsis)
         }
         guard layout.hasHintRow, let hint = overlay?.traits.prompt?.hint(at: moment) else { return }
-        let text = notice.isTrouble ? [(notice.text, notice.style)] : hint
+        let text = notice.isTrouble ? [(notice.sentence, notice.style)] : hint
         canvas.fill(row: lastRow, columns: 0..<size.columns)
         canvas.write(text, row: lastRow, column: 0, limit: size.columns, cutMark: symbols.ellipsis)
     }
@@ -85,7 +89,7 @@ struct Footer: View {
     /// Draws the last two lines where buttons and a text field replace the keys and the prompt. A long notice covers
     /// the panes above them, too.
     private func drawNoticeAboveButtons(on canvas: inout Canvas) {
-        let lines = Glyph.wrapped(notice.text, columns: size.columns).prefix(4)
+        let lines = Glyph.wrapped(notice.sentence, columns: size.columns).prefix(4)
         for (offset, line) in lines.enumerated() {
             let row = size.rows - lines.count + offset
             canvas.fill(row: row, columns: 0..<size.columns)
@@ -121,4 +125,11 @@ struct Footer: View {
 
 extension Notice {
     fileprivate var style: Style { isTrouble ? .fault : .plain }
+
+    /// The text with a capital, unless it begins with something to type: a key, a node, a command or a file's name.
+    fileprivate var sentence: String {
+        let word = String(text.prefix { !" :,".contains($0) })
+        let isWord = word.allSatisfy { $0.isASCII && $0.isLowercase } && (word.count > 1 || word == "a")
+        return isWord && Catalogue.entry(for: word) == nil ? text.asTitle : text
+    }
 }

@@ -11,7 +11,7 @@ struct KeyBar {
 
     /// The last row. The keys on its right are always shown, and of the others as many as fit.
     private(set) var lower: [PlacedButton] = []
-    /// The row above: the actions of a node that was just selected, or else the further keys of a task or a lens.
+    /// The row above: the actions of a node that was just selected, or else the further keys of a task.
     private(set) var upper: [PlacedButton] = []
     private let lastRow: Int
 
@@ -73,13 +73,14 @@ struct KeyBar {
     private static func slotWidth(of button: Button, at moment: Moment) -> Int {
         let hasSlots = moment.hasKeySlots
         let isWide = moment.sizeClass >= .wide
+        func slot(_ id: ActionID, _ effect: String) -> String { "\(id.key) \(effect)" }
         let longest =
             switch button.action {
-            case "write" where hasSlots && !isWide, "kill" where hasSlots, "revive": "1 x revive n1"
-            case "kill" where moment.isLive: moment.run.spokenNames.put(into: "x revive \(moment.selected)")
-            case "partition" where hasSlots, "heal" where hasSlots: "| partition"
-            case "traffic" where hasSlots, "message" where hasSlots: "& traffic"
-            case "freeze" where !moment.activity.isTask: "Space continue"
+            case .write where hasSlots && !isWide, .kill where hasSlots, .revive: "1 " + slot(.kill, "revive n1")
+            case .kill where moment.isLive: slot(.kill, moment.run.spokenNames.put(into: "revive \(moment.selected)"))
+            case .partition where hasSlots, .heal where hasSlots: slot(.partition, "partition")
+            case .traffic where hasSlots, .message where hasSlots: slot(.traffic, "clients")
+            case .freeze where !moment.activity.isTask: slot(.freeze, "continue")
             default: ""
             }
         return longest.width
@@ -112,6 +113,7 @@ extension Moment {
 
     fileprivate var showsNodeBar: Bool {
         let hasOwnKeys = activity.isTrace || activity.isTask
-        return run.showsNodeActions && pastRefusal == nil && !hasOwnKeys
+        let isInCluster = KeyScope.at(self) === KeyScope.cluster
+        return run.showsNodeActions && isInCluster && pastRefusal == nil && !hasOwnKeys
     }
 }

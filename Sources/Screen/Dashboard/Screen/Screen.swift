@@ -12,7 +12,9 @@ package struct Screen: View {
     var footer: Footer { footer(in: moment.layout) }
 
     private func footer(in layout: Layout) -> Footer {
-        Footer(moment: moment, layout: layout, overlay: overlays.top, isCovered: overlays.visible != nil)
+        Footer(
+            moment: moment, layout: layout, overlay: overlays.top, isCovered: overlays.visible != nil,
+            frameKeys: overlays.visible == nil ? Surface.frame.buttons(at: moment) : [])
     }
 
     package func draw() -> Canvas { moment.setup.isASCII ? drawWithAllSigns().inASCII() : drawWithAllSigns() }
@@ -30,8 +32,9 @@ package struct Screen: View {
         let showsCluster = overlays.visible?.traits.covers != .body
         StatusLine(moment).draw(on: &canvas)
         let layout = moment.layout
-        if showsCluster { BodyView(moment, layout).draw(on: &canvas) }
         let footer = footer(in: layout)
+        let body = BodyView(moment, layout, keys: footer.frameKeys)
+        if overlays.visible == nil { body.draw(on: &canvas) } else if showsCluster { body.drawText(on: &canvas) }
         let keyBar = footer.keyBar
         footer.history(above: keyBar).draw(on: &canvas)
         overlays.visible?.draw(moment, on: &canvas)
@@ -41,7 +44,7 @@ package struct Screen: View {
         return canvas
     }
 
-    /// The screen for `screenshot`. A lens is meant for slides, so it comes without the rows of keys.
+    /// The screen for `screenshot`. A view is meant for slides, so it comes without the rows of keys.
     package var screenshot: Canvas {
         guard moment.lens != nil, moment.isLargeEnough, overlays.visible == nil || overlays.top === overlays.visible
         else {
@@ -80,7 +83,7 @@ package struct Screen: View {
         let isCovered = overlays.visible != nil && row <= moment.body.rows
         if !isCovered, let target = footer.history.target(row: row, column: column) { return target }
         guard let top = overlays.top, top.traits.covers != .nothing else {
-            return BodyView(moment).target(row: row, column: column)
+            return BodyView(moment, keys: footer.frameKeys).target(row: row, column: column)
         }
         return top.line(row: row, column: column, at: moment).map { .line($0) }
     }

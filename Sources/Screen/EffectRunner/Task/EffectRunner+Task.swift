@@ -89,7 +89,7 @@ extension DashboardMessage {
         switch self {
         case .key(.mouse(let mouse)), .typed(.mouse(let mouse), _): mouse.action == .press
         case .key(let key), .typed(let key, _): ![.character("u"), .character("n"), .pageDown].contains(key)
-        case .action(let id): id != "undo" && id != "next"
+        case .action(let id, _): id != .undo && id != .next
         case .pointed: true
         default: false
         }

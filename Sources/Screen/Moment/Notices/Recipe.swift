@@ -30,8 +30,8 @@ package struct Recipe: Hashable, Sendable {
     package var words: String {
         switch input {
         case .line(let line): line
-        case .keys(let keys) where keys.count > 1 && keys[0] == "Esc":
-            "Esc and then " + keys.dropFirst().joined(separator: " ")
+        case .keys(let keys) where keys.count > 1 && keys[0] == ActionID.close.key:
+            "\(keys[0]) and then " + keys.dropFirst().joined(separator: " ")
         case .keys(let keys): keys.joined(separator: " ")
         }
     }
@@ -44,39 +44,44 @@ extension Moment {
         if let line, hasConsole || keys.isEmpty {
             return Recipe(goal: goal, input: .line(hasConsole ? line : ":" + line))
         }
-        return Recipe(goal: goal, input: .keys(hasConsole ? ["Esc"] + keys : keys))
+        return Recipe(goal: goal, input: .keys(hasConsole ? [ActionID.close.key] + keys : keys))
     }
 
     private func inputs(for goal: Recipe.Goal) -> (keys: [String], line: String?) {
-        switch goal {
-        case .write: (["="], nil)
-        case .undo: (["u"], "undo")
+        func keys(_ ids: ActionID...) -> [String] { ids.flatMap { $0.key.split(separator: " ").map { String($0) } } }
+        return switch goal {
+        case .write: (keys(.write), nil)
+        case .undo: (keys(.undo), "undo")
         case .revival: inputs(reviving: nodeToRevive ?? selected)
-        case .twoLeaders: (["M", "|", "|"], nil)
-        case .secondLeader: (["|", "|"], nil)
-        case .oldCluster: (["u", "u"], "undo")
-        case .threeNodes: (["#", "3"], "nodes 3")
+        case .twoLeaders: (keys(.mode, .partition, .partition), nil)
+        case .secondLeader: (keys(.partition, .partition), nil)
+        case .oldCluster: (keys(.undo, .undo), "undo")
+        case .threeNodes: (keys(.resize) + ["3"], "nodes 3")
         case .usualLatency: ([], Command.links(.latency(latencyToRestore), []).description)
         case .noLoss: ([], "loss 0%")
         case .releasedMessages: ([], "release")
-        case .realTime: (run.present.load == nil ? ["&"] : [], "speed 1")
-        case .frozenClock: (["Space"], "freeze")
-        case .runningClock: (["Space"], "thaw")
-        case .present: (["Esc"], "live")
-        case .exit: (["q", "q"], nil)
-        case .course: (["s"], "lessons")
+        case .realTime: (run.present.load == nil ? keys(.traffic) : [], "speed 1")
+        case .frozenClock: (keys(.freeze), "freeze")
+        case .runningClock: (keys(.freeze), "thaw")
+        case .present: ([keyToPresent], "live")
+        // In a view, q closes that view.
+        case .exit: (lens == nil ? keys(.endLesson) : keys(.leave, .endLesson), nil)
+        case .course: (keys(.lessons), "lessons")
         // A cluster that was used gives way only to a second press.
-        case .nextLesson: (run.isUsed && continuation != nil ? ["n", "n"] : ["n"], nil)
-        case .taskHint: (["h"], "hint")
-        case .checks: (["C"], nil)
-        case .futures: (["O"], nil)
-        case .audience: (["A"], nil)
-        case .help: (["?"], nil)
+        case .nextLesson: (run.isUsed && continuation != nil ? keys(.next, .next) : keys(.next), nil)
+        case .taskHint: (keys(.hint), "hint")
+        case .checks: (keys(.checks), nil)
+        case .futures: (keys(.futures), nil)
+        case .audience: (keys(.audience), nil)
+        case .help: (keys(.help), nil)
         }
     }
 
+    /// The key that returns to the present. In a view, Esc closes that view.
+    package var keyToPresent: String { (lens == nil ? ActionID.leave : .now).key }
+
     private func inputs(reviving node: NodeID) -> (keys: [String], line: String?) {
-        (node == selected ? ["x"] : ["\(node.rawValue)", "x"], "revive \(node.rawValue)")
+        ((node == selected ? [] : ["\(node.rawValue)"]) + [ActionID.kill.key], "revive \(node.rawValue)")
     }
 
     /// The node that the screen offers to revive: the selected one, or else the first that a digit selects.

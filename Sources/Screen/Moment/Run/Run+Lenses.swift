@@ -13,9 +13,6 @@ extension Run {
         if checks(at: index) != nil { showChecks(at: index) }
     }
 
-    /// Opens a view, or closes it if it is open.
-    package mutating func toggle(_ lens: Lens) { show(viewport.lens?.isOfSameKind(as: lens) == true ? nil : lens) }
-
     /// Opens the view of a lesson's step, and keeps the diagram's log only while a view needs it. Call this after each update.
     package mutating func updateLens() {
         viewport.follow(presentation?.lens, at: presentation?.step)

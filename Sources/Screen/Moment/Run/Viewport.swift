@@ -72,9 +72,6 @@ package struct Viewport: Sendable {
     /// True if the logs or the history are scrolled back.
     package var isScrolled: Bool { eventsBack > 0 || chosenLine != nil || chosenEntry != nil }
 
-    /// True if Page Down has something to scroll.
-    package var canScrollOn: Bool { focus == .store || focus == .clients || focus != .cluster && isScrolled }
-
     /// True for the usual screen, to which Esc leads.
     package var isPlain: Bool {
         let isAtHome = focus == .cluster && !isOnMessages && !isZoomed
@@ -149,13 +146,6 @@ package struct KeyListPosition: Sendable {
 }
 
 extension Lens {
-    func isOfSameKind(as other: Lens) -> Bool {
-        switch (self, other) {
-        case (.time, .time), (.view, .view), (.checks, .checks), (.futures, .futures): true
-        default: false
-        }
-    }
-
     package var isChecks: Bool { if case .checks = self { true } else { false } }
 
     /// True for a node's own view, beside which nothing may show what the node can't know.

@@ -42,7 +42,9 @@ extension Moment {
         }
     }
 
-    private var wayToUndo: String { display.hasButtons ? "Tap Undo" : hasConsole ? "Enter undo" : "Press u" }
+    private var wayToUndo: String {
+        display.hasButtons ? "Tap Undo" : hasConsole ? "Enter undo" : "Press \(ActionID.undo.key)"
+    }
 
     private var directionsBack: String {
         switch activity.task?.progress.retreat {
@@ -104,7 +106,8 @@ extension Moment {
     private func directions(for move: Command) -> String {
         let inputs = hasConsole ? [] : inputs(for: move)
         guard !inputs.isEmpty else {
-            let place = hasConsole ? "Enter" : display.hasButtons ? "Add the line" : "Press : and enter"
+            let place =
+                hasConsole ? "Enter" : display.hasButtons ? "Add the line" : "Press \(ActionID.command.key) and enter"
             return "\(place) \(move)."
         }
         let names = inputs.map { display.hasButtons ? $0.button : $0.key }
@@ -117,15 +120,15 @@ extension Moment {
     /// Returns the inputs that make a move now; none if it must be typed.
     package func inputs(for move: Command) -> [Input] {
         switch move {
-        case .thaw: [("Space", "Wait")]
-        case .undo: [("u", "Undo")]
-        case .reset: [("r r", "More, then Reset")]
-        case .links(.heal, []): [("H", "Heal")]
-        case .isolate(let node): inputs(on: [node], ("i", "\"Cut all its links\""))
-        case .nodes(.timeout, let nodes): inputs(on: nodes, ("t", "\"Start an election\""))
-        case .nodes(.kill, let nodes): inputs(on: nodes, ("x", "Kill"))
-        case .nodes(.revive, let nodes): inputs(on: nodes, ("x", "Revive"))
-        case .nodes(.wipe, let nodes): inputs(on: nodes, ("w", "\"Wipe its disk\""))
+        case .thaw: [(ActionID.freeze.key, "Wait")]
+        case .undo: [(ActionID.undo.key, "Undo")]
+        case .reset: [(ActionID.reset.key, "More, then Reset")]
+        case .links(.heal, []): [(ActionID.heal.key, "Heal")]
+        case .isolate(let node): inputs(on: [node], (ActionID.isolate.key, "\"Cut all its links\""))
+        case .nodes(.timeout, let nodes): inputs(on: nodes, (ActionID.elect.key, "\"Start an election\""))
+        case .nodes(.kill, let nodes): inputs(on: nodes, (ActionID.kill.key, "Kill"))
+        case .nodes(.revive, let nodes): inputs(on: nodes, (ActionID.kill.key, "Revive"))
+        case .nodes(.wipe, let nodes): inputs(on: nodes, (ActionID.wipe.key, "\"Wipe its disk\""))
         case .partition(let groups) where groups.count == 2: inputs(cuttingOff: groups[0])
         case .client(let call): inputs(for: call)
         default: []
@@ -144,16 +147,16 @@ extension Moment {
         // Nodes join the side first, so that it is never empty.
         let changes = [one, other].map { Array($0.subtracting(shown)) + Array(shown.subtracting($0)) }
         let moved = changes[changes[1].count < changes[0].count ? 1 : 0]
-        let opening: [Input] = plannedSide == nil ? [("|", "Partition")] : []
-        return opening + moved.map { $0.input } + [("|", "\"Cut the network here\"")]
+        let opening: [Input] = plannedSide == nil ? [(ActionID.partition.key, "Partition")] : []
+        return opening + moved.map { $0.input } + [(ActionID.partition.key, "\"Cut the network here\"")]
     }
 
     private func inputs(for call: ClientCommand) -> [Input] {
         let node = call.via ?? .leader
-        if call.request == offeredRead { return inputs(on: [node], ("<", "Read")) }
+        if call.request == offeredRead { return inputs(on: [node], (ActionID.readHere.key, "Read")) }
         guard case .write(.set) = call.request else { return [] }
         return clusterState.node(node) == clusterState.leader?.id
-            ? [("=", "Write")] : inputs(on: [node], ("@", "\"Write here\""))
+            ? [(ActionID.write.key, "Write")] : inputs(on: [node], (ActionID.writeHere.key, "\"Write here\""))
     }
 
     /// The answer to Space, with the time for which a client has waited after it.

@@ -2,13 +2,15 @@ import Canvas
 import Picture
 import RaftCore
 
-/// The columns of a time diagram's parts. They keep the order of events, but not the scale of time: each message gets
-/// room for its slant, each label for its shortest form, and idle time only a mark.
+/// The columns of a time diagram's steps. They keep the order, but not the scale of time: each label gets room for its
+/// words, and idle time only a mark.
 package struct TimeColumns {
     /// A row that has labels.
     package enum Track: Hashable {
         case faults
         case node(NodeID)
+        /// The row below a node.
+        case tallies(NodeID)
         /// A client's row. Calls of one client that overlap need several.
         case client(String, row: Int)
     }
@@ -18,6 +20,10 @@ package struct TimeColumns {
         /// The words in several lengths, the longest first.
         package let words: [String]
         package let isFault: Bool
+        /// The most columns that it may take; `nil` if it may reach the next label.
+        var room: Int?
+        /// The term of the request that it names.
+        var term: Term?
     }
 
     /// The columns of events, by their timeline indices.
@@ -29,127 +35,155 @@ package struct TimeColumns {
     package private(set) var idleTimes: [(column: Int, length: Interval)] = []
     /// The column after everything.
     package private(set) var end = 0
+    /// The columns at which the diagram can be cut without cutting a round.
+    private(set) var cuts: [Int] = []
 
-    /// The column of the latest event, and its time.
+    /// The first column for the next step.
     private var cursor = 0
-    private var time: Instant?
     /// The first column of each track that has no label or call yet.
     private var free: [Track: Int] = [:]
-    /// The message that each node has sent last, and its column. Its copies to other nodes share its label.
-    private var lastSent: [NodeID: (arrow: TimeDiagram.Arrow, column: Int)] = [:]
-    /// The nodes whose last label is that of a new phase.
-    private var changed = NodeSet()
-    private let slant: Int
-    private let idleTime: Interval
+    /// The first column at which no lane has a label.
+    private var freeOnLanes = 0
+    /// For each node, the answers that no tally has counted yet, in the order of their arrival.
+    private var uncounted: [NodeID: [TimeDiagram.Arrow]] = [:]
+    private let isRoomy: Bool
 
     /// The widest label for which room is made.
-    static let labelMax = 36
+    private static let labelMax = 36
 
-    private enum Point {
-        case phase(NodeID, TimeDiagram.Phase)
-        case sent(TimeDiagram.Arrow)
-        case ended(TimeDiagram.Arrow)
-        case mark(TimeDiagram.Mark)
-        case called(TimeDiagram.Call)
-        case returned(TimeDiagram.Call)
-    }
-
-    /// - Parameter slant: The least number of columns between a message's two ends.
-    package init(_ diagram: TimeDiagram, slant: Int) {
-        self.slant = slant
-        idleTime = diagram.idleTime
-        for (moment, point) in TimeColumns.points(of: diagram) {
-            if moment.index < diagram.start {
-                if case .called(let call) = point { occupyTrack(by: call) }
-                continue
-            }
-            pass(to: moment.at)
-            columns[moment.index] = place(point)
-        }
-        pass(to: diagram.now)
-        end = max(end, cursor + 2)
+    /// - Parameter isRoomy: True to make room for each label's longest words, and false for its shortest.
+    package init(_ diagram: TimeDiagram, isRoomy: Bool) {
+        self.isRoomy = isRoomy
+        let answers = diagram.arrows.filter { $0.tally != nil }.sorted { $0.end?.index ?? 0 < $1.end?.index ?? 0 }
+        for answer in answers { uncounted[answer.to, default: []].append(answer) }
+        for call in diagram.calls where call.start.index < diagram.start { occupyTrack(by: call) }
+        for step in TimeSteps(diagram).all { place(step) }
+        end = max(end, cursor + 1)
     }
 
     /// Returns the column of a moment. A moment before the diagram is left of column 0.
     package subscript(moment: TimeDiagram.Moment) -> Int { columns[moment.index] ?? -1 }
 
-    private static func points(of diagram: TimeDiagram) -> [(moment: TimeDiagram.Moment, point: Point)] {
-        var points: [(moment: TimeDiagram.Moment, point: Point)] = []
-        func add(_ moment: TimeDiagram.Moment?, _ point: Point) {
-            if let moment { points.append((moment: moment, point: point)) }
-        }
-        for lane in diagram.lanes { for phase in lane.phases { add(phase.start, .phase(lane.node, phase)) } }
-        for arrow in diagram.arrows {
-            add(arrow.start, .sent(arrow))
-            add(arrow.end, .ended(arrow))
-        }
-        for call in diagram.calls {
-            add(call.start, .called(call))
-            add(call.end, .returned(call))
-        }
-        for mark in diagram.marks { add(mark.moment, .mark(mark)) }
-        return points.sorted { $0.moment.index < $1.moment.index }
+    /// Returns a lane's phases that are drawn, each with its first column.
+    package func phases(of lane: TimeDiagram.Lane) -> [(phase: TimeDiagram.Phase, column: Int)] {
+        lane.markedPhases.map { ($0, self[$0.start]) }
     }
 
-    /// Marks the time up to `moment` if it is idle.
-    private mutating func pass(to moment: Instant) {
-        defer { time = max(time ?? moment, moment) }
-        guard let time, moment - time > idleTime else { return }
-        idleTimes.append((column: max(end, cursor + 1), length: moment - time))
-        cursor = max(end, cursor + 1) + 2
-        changed = []
-    }
-
-    /// Returns the point's column.
-    private mutating func place(_ point: Point) -> Int {
-        switch point {
+    private mutating func place(_ step: TimeSteps.Step) {
+        switch step {
+        case .round(let round): place(round)
         case .phase(let node, let phase):
             advance(past: .node(node))
-            label([phase.label], on: .node(node), isFault: phase.role.isFault, gap: 1)
-            changed.insert(node)
-        case .sent(let arrow):
-            if let last = lastSent[arrow.from], last.column == cursor, arrow.isCopy(of: last.arrow) {
-                return last.column
-            }
-            // A message leaves at the beginning of the phase that has caused it.
-            if !changed.contains(arrow.from) { advance(past: .node(arrow.from)) }
-            label(arrow.words, on: .node(arrow.from), isFault: false)
-            changed = changed.without(arrow.from)
-            lastSent[arrow.from] = (arrow: arrow, column: cursor)
-        case .ended(let arrow):
-            let column = max(cursor, self[arrow.start] + slant)
-            end = max(end, column + 2)
-            // Nothing follows from a loss, so later events needn't wait for it.
-            if arrow.isLost { return column }
-            cursor = column
-            changed = changed.without(arrow.to)
+            columns[phase.start.index] = cursor
+            if !phase.words.isEmpty { label(phase.words, on: .node(node), isFault: phase.role.isFault) }
         case .mark(let mark):
             let track = mark.node.map { Track.node($0) } ?? .faults
             advance(past: track)
-            label(mark.node == nil ? mark.words.map { "▼ " + $0 } : mark.words, on: track, isFault: mark.isFault)
+            columns[mark.moment.index] = cursor
+            let sign = mark.isFault ? "■ " : "□ "
+            label(mark.node == nil ? mark.words.map { sign + $0 } : mark.words, on: track, isFault: mark.isFault)
+            if mark.node == nil { cursor += 1 }
         case .called(let call):
-            cursor += 1
             advance(past: track(for: call))
             occupyTrack(by: call)
+            columns[call.start.index] = cursor
             end = max(end, cursor + call.leastWidth + (call.end == nil ? " waits".count : 0))
+            cursor += 1
         case .returned(let call):
-            guard let track = tracks[call.start.index] else { break }
-            cursor = max(cursor + 1, self[call.start] + call.leastWidth)
+            guard let track = tracks[call.start.index], let moment = call.end else { break }
+            cursor = max(cursor, self[call.start] + call.leastWidth)
+            columns[moment.index] = cursor
             free[track] = cursor + 1
             label(call.answerWords, on: track, isFault: call.hasFailed)
+            cursor += 1
+        case .idle(let length):
+            advanceOnLanes()
+            idleTimes.append((column: cursor, length: length))
+            cursor += 2
         }
-        return cursor
     }
 
-    private mutating func advance(past track: Track) { cursor = max(cursor, free[track] ?? 0) }
+    /// Places the requests' stroke, the labels of all its lanes beside it, and the answers' stroke after them.
+    private mutating func place(_ round: TimeSteps.Round) {
+        advanceOnLanes()
+        for moment in round.sent.map({ $0.start }) + round.ended.compactMap({ $0.end }) + round.phases {
+            columns[moment.index] = cursor
+        }
+        let start = round.sent.isEmpty && round.ended.isEmpty ? cursor : cursor + 2
+        let texts = texts(of: round, tally: takeTally(after: round), at: start)
+        let room = texts.map { width(of: $0.label.words) }.max() ?? 0
+        for (track, var label) in texts {
+            label.room = room
+            labels[track, default: []].append(label)
+        }
+        // An answer that doesn't arrive with the others leaves before their stroke.
+        let apart = round.answers.filter { answer in
+            !round.endedAnswers.contains { $0.start == answer.start && !$0.isLost }
+        }
+        let stroke = start + room + (room > 0 ? 1 : 0) + (apart.isEmpty ? 0 : 1)
+        for answer in round.answers { columns[answer.start.index] = stroke }
+        for answer in apart { columns[answer.start.index] = stroke - 1 }
+        for answer in round.endedAnswers {
+            let isLostAtOnce = answer.isLost && round.answers.contains(answer)
+            if let moment = answer.end { columns[moment.index] = isLostAtOnce ? stroke - 1 : stroke }
+        }
+        cursor = round.answers.isEmpty && round.endedAnswers.isEmpty ? stroke : stroke + 2
+    }
 
-    /// - Parameter gap: The free columns after the label. Labels have spaces, so one isn't enough to part them.
-    private mutating func label(_ words: [String], on track: Track, isFault: Bool, gap: Int = 2) {
-        guard let shortest = words.last?.cut(to: TimeColumns.labelMax), !shortest.isEmpty else { return }
+    /// Returns the asker's latest tally that counts no answer which is drawn further right.
+    private mutating func takeTally(after round: TimeSteps.Round) -> [String]? {
+        let drawn = (uncounted[round.asker] ?? []).prefix { answer in
+            round.endedAnswers.contains(answer) || answer.end.map { self[$0] >= 0 } == true
+        }
+        uncounted[round.asker]?.removeFirst(drawn.count)
+        return drawn.last?.tally?.words
+    }
+
+    /// Returns a round's labels: the request and the tally at the asker, and at each other node what it did and said.
+    private func texts(of round: TimeSteps.Round, tally: [String]?, at column: Int) -> [(track: Track, label: Label)] {
+        var texts: [(track: Track, label: Label)] = []
+        if let request = round.sent.first {
+            texts.append(
+                (.node(round.asker), Label(column: column, words: request.words, isFault: false, term: request.term)))
+        }
+        if let tally {
+            texts.append((.tallies(round.asker), Label(column: column, words: tally, isFault: false)))
+        }
+        for node in NodeSet(round.marks.compactMap { $0.node } + round.answers.map { $0.from }) {
+            let marks = round.marks.filter { $0.node == node }
+            let parts = marks.map { $0.words } + round.answers.filter { $0.from == node }.map { $0.words }
+            let words = [parts.compactMap { $0.first }, parts.compactMap { $0.last }].map { $0.joined(separator: ", ") }
+            texts.append((.node(node), Label(column: column, words: words, isFault: marks.contains { $0.isFault })))
+        }
+        return texts
+    }
+
+    private func width(of words: [String]) -> Int {
+        min(TimeColumns.labelMax, (isRoomy ? words.first : words.last)?.width ?? 0)
+    }
+
+    private mutating func advance(past track: Track) {
+        cursor = max(cursor, free[track] ?? 0)
+        if cursor >= freeOnLanes { cuts.append(cursor) }
+    }
+
+    private mutating func advanceOnLanes() {
+        cursor = max(cursor, freeOnLanes)
+        cuts.append(cursor)
+    }
+
+    private mutating func label(_ words: [String], on track: Track, isFault: Bool) {
         let column = max(cursor, free[track] ?? 0)
-        labels[track, default: []].append(Label(column: column, words: words.dropLast() + [shortest], isFault: isFault))
-        free[track] = column + shortest.width + gap
-        end = max(end, column + shortest.width + 1)
+        var label = Label(column: column, words: words, isFault: isFault)
+        let after = column + width(of: words) + 1
+        if case .node = track {
+            label.room = width(of: words)
+            freeOnLanes = max(freeOnLanes, after)
+        }
+        labels[track, default: []].append(label)
+        // Labels have spaces, so one isn't enough to part them.
+        free[track] = after + 1
+        end = max(end, after)
     }
 
     /// Returns the client's first row that has no open call.
@@ -166,13 +200,6 @@ package struct TimeColumns {
     }
 }
 
-extension TimeDiagram.Arrow {
-    /// Whether the sender has sent both messages in one go. Other programs send each from a thread of its own.
-    fileprivate func isCopy(of other: TimeDiagram.Arrow) -> Bool {
-        words == other.words && term == other.term && start.at - other.start.at < .milliseconds(5)
-    }
-}
-
 extension TimeDiagram.Role {
     var isFault: Bool { self == .down || self == .paused || self == .halted }
 }
@@ -184,6 +211,9 @@ extension TimeDiagram.Call {
         guard let node else { return [request] }
         return ["\(request) at \(node)"] + (isRead ? [] : [request])
     }
+
+    /// The name of its row. The dashboard numbers its own clients, which says nothing.
+    package var clientName: String { client.first == "c" && Int(client.dropFirst()) != nil ? "client" : client }
 
     package var isStale: Bool { if case .stale = outcome { true } else { false } }
 

@@ -19,16 +19,22 @@ package struct TimePainter {
 
     private let namesWidth: Int
 
+    /// The room for `client`, or for a node with the mark of a leader.
+    private static let namesWidthMin = 8
+
     package init(_ diagram: TimeDiagram, size: Size, selected: NodeID?, isASCII: Bool) {
         self.diagram = diagram
         self.size = size
         self.selected = selected
         self.isASCII = isASCII
-        let columns = TimeColumns(diagram, slant: SizeClass(size) < .wide ? 4 : 6)
+        namesWidth = TimePainter.namesWidthMin + Painter.width(ofNames: diagram.names.values, in: size.columns)
+        plot = Size(rows: size.rows, columns: max(0, size.columns - namesWidth))
+        var columns = TimeColumns(diagram, isRoomy: true)
+        if columns.end > plot.columns, SizeClass(size) < .wide { columns = TimeColumns(diagram, isRoomy: false) }
         self.columns = columns
-        namesWidth = 5 + Painter.width(ofNames: diagram.names.values, in: size.columns)
-        plot = Size(rows: size.rows, columns: size.columns - namesWidth)
-        offset = max(0, columns.end - plot.columns)
+        // The first column stays free, to part the labels from the names.
+        let excess = columns.end + 1 - plot.columns
+        offset = (excess > 0 ? columns.cuts.first { $0 >= excess } ?? excess : 0) - 1
         var clients: [TimeColumns.Track] = []
         for call in diagram.calls where call.end.map({ columns[$0] }) ?? .max >= offset {
             guard let track = columns.tracks[call.start.index] else { continue }
@@ -41,11 +47,12 @@ package struct TimePainter {
     package func paint() -> Canvas {
         var inner = Canvas(plot)
         drawGuides(on: &inner)
-        if rows.pitch > 1 { drawArrows(on: &inner) }
         for lane in diagram.lanes { draw(lane, on: &inner) }
+        if rows.pitch > 1 { strokes.draw(on: &inner) }
+        for lane in diagram.lanes { drawLabels(of: .tallies(lane.node), on: &inner) }
         for call in diagram.calls { draw(call, on: &inner) }
-        for track in rows.clients { drawLabels(of: track, on: &inner) { _ in .plain.bold } }
-        let faults = drawLabels(of: .faults, on: &inner) { _ in .plain.bold }
+        for track in rows.clients { drawLabels(of: track, on: &inner) }
+        let faults = drawLabels(of: .faults, on: &inner)
         drawIdleTimes(beside: faults + drawEarlierFault(before: faults.first, on: &inner), on: &inner)
         var canvas = Canvas(size)
         canvas.draw(inner, row: 0, column: namesWidth)
@@ -60,73 +67,54 @@ package struct TimePainter {
     /// The column of the plot after the latest moment.
     var end: Int { columns.end - offset }
 
+    private var strokes: TimeStrokes {
+        var strokes = TimeStrokes(pitch: rows.pitch)
+        for arrow in diagram.arrows {
+            let last = arrow.end.map { column(of: $0) } ?? end - 1
+            guard last >= 0, let from = rows.rows[.node(arrow.from)], let to = rows.rows[.node(arrow.to)] else {
+                continue
+            }
+            strokes.add(arrow, from: (from, column(of: arrow.start)), to: (to, last))
+        }
+        return strokes
+    }
+
     // MARK: - Lanes
 
     private func draw(_ lane: TimeDiagram.Lane, on canvas: inout Canvas) {
         guard let row = rows.rows[.node(lane.node)] else { return }
-        let edges = lane.phases.map { max(0, column(of: $0.start)) } + [end]
-        let spans = lane.phases.indices.map { edges[$0]..<max(edges[$0], edges[$0 + 1]) }
-        for (phase, span) in zip(lane.phases, spans) {
+        for (phase, column) in columns.phases(of: lane) {
+            let span = min(max(0, column - offset), plot.columns)..<plot.columns
             canvas.fill(line(of: phase.role), row: row, columns: span, style: phase.style)
         }
-        func style(at column: Int) -> Style {
-            spans.lastIndex { $0.lowerBound <= column }.map { lane.phases[$0].style } ?? .plain
-        }
-        var taken = drawLabels(of: .node(lane.node), on: &canvas) { style(at: $0).bold }
-        for column in columns.idleTimes.map({ $0.column - offset })
-        where !taken.contains(where: { $0.contains(column) }) {
-            canvas.write("≈", row: row, column: column, style: style(at: column))
-            taken.append(column..<column + 1)
-        }
-        taken.sort { $0.lowerBound < $1.lowerBound }
-        for (index, phase) in lane.phases.enumerated() {
-            // A follower's term needs words only if its label has left the screen.
-            guard phase.role != .follower || column(of: phase.start) < 0 else { continue }
-            let room = TimePainter.longestGap(in: spans[index], between: taken)
-            guard let text = phase.words.map({ " \($0) " }).fitting(room.count - 2) else { continue }
-            canvas.write(text, row: row, column: room.lowerBound + 1, style: phase.style)
-        }
+        drawLabels(of: .node(lane.node), on: &canvas)
     }
 
     private func line(of role: TimeDiagram.Role) -> String {
         switch role {
         case .leader: isASCII ? "#" : " "
         case .candidate: isASCII ? "=" : "═"
-        case .follower: isASCII ? "-" : "━"
-        case .paused, .down, .halted: isASCII ? "." : "╌"
+        case .follower: "─"
+        case .paused, .down, .halted: "·"
         case .unknown: " "
         }
     }
 
-    private static func longestGap(in span: Range<Int>, between taken: [Range<Int>]) -> Range<Int> {
-        var longest = 0..<0
-        var start = span.lowerBound
-        for label in taken.filter({ $0.overlaps(span) }) + [span.upperBound..<span.upperBound] {
-            if label.lowerBound - start > longest.count { longest = start..<label.lowerBound }
-            start = max(start, label.upperBound)
-        }
-        return longest
-    }
-
-    /// Draws each label in the longest form that fits before the next one. Returns the labels' columns.
-    ///
-    /// - Parameter style: Returns the style of a label that begins at a column.
+    /// Draws each label in the longest form that fits. Returns the labels' columns.
     @discardableResult
-    private func drawLabels(
-        of track: TimeColumns.Track, on canvas: inout Canvas, style: (Int) -> Style
-    ) -> [Range<Int>] {
+    private func drawLabels(of track: TimeColumns.Track, on canvas: inout Canvas) -> [Range<Int>] {
         guard let row = rows.rows[track], let labels = columns.labels[track] else { return [] }
         let calls = diagram.calls.filter { columns.tracks[$0.start.index] == track }.map { column(of: $0.start) }
         var taken: [Range<Int>] = []
-        for (index, label) in labels.enumerated() where label.column >= offset {
+        for (index, label) in labels.enumerated() where label.column > offset {
             let start = label.column - offset
             let next = index + 1 < labels.count ? labels[index + 1].column - offset : plot.columns + 2
-            let limit = min(next - 2, (calls.first { $0 > start } ?? .max) - 1)
-            let text = label.words.fitting(limit - start) ?? label.words.last ?? ""
-            var own = style(start)
-            if label.isFault { own = .fault.filled(if: own.isFilled) }
-            let end = canvas.write(text, row: row, column: start, style: own)
-            if case .node = track, end < self.end { canvas.blank(row: row, column: end) }
+            let room = label.room ?? min(next - 2, (calls.first { $0 > start } ?? .max) - 1) - start
+            let text = label.words.fitting(room) ?? label.words.last?.cut(to: room) ?? ""
+            let own = label.isFault ? .fault : label.term.map { Style(Ink($0), isBold: true) } ?? .plain
+            let style = canvas.style(ofText: own, row: row, column: start)
+            let end = canvas.write(text, row: row, column: start, style: style, limit: room)
+            if case .node = track { for column in [start - 1, end] { canvas.blank(row: row, column: column) } }
             taken.append(start..<end + 1)
         }
         return taken
@@ -147,15 +135,10 @@ package struct TimePainter {
 
     // MARK: - Around the lanes
 
-    /// Draws a line down from each fault, and from the beginning of a stale read.
+    /// Draws a line down from the beginning of a stale read.
     private func drawGuides(on canvas: inout Canvas) {
-        let faults = diagram.marks.filter { $0.node == nil }.map { (moment: $0.moment, isRed: $0.isFault) }
-        let reads = diagram.calls.filter { $0.isStale }.map { (moment: $0.start, isRed: true) }
-        for guide in faults + reads where column(of: guide.moment) >= 0 {
-            for row in rows.body {
-                let style = Style(guide.isRed ? .red : .grey)
-                canvas.write(isASCII ? ":" : "╎", row: row, column: column(of: guide.moment), style: style)
-            }
+        for call in diagram.calls where call.isStale && column(of: call.start) >= 0 {
+            for row in rows.body { canvas.write(":", row: row, column: column(of: call.start), style: Style(.red)) }
         }
     }
 
@@ -186,13 +169,25 @@ package struct TimePainter {
             case .node(let node):
                 if node == selected { canvas.write("›", row: row, column: 0, style: .faint) }
                 canvas.write("\(node)", row: row, column: 1, style: .plain.bold)
-                canvas.write(diagram.names[node]?.cut(to: namesWidth - 6) ?? "", row: row, column: 4)
-            case .client(let name, _):
+                canvas.write(
+                    diagram.names[node]?.cut(to: namesWidth - TimePainter.namesWidthMin) ?? "", row: row, column: 4)
+            case .client(let client, _):
+                let name = diagram.calls.first { $0.client == client }?.clientName ?? client
                 // Clients' names usually differ at their ends.
                 let room = namesWidth - 1
                 canvas.write(name.width > room ? "…" + name.suffix(room - 1) : name, row: row, column: 1, limit: room)
-            case .faults: break
+            case .faults, .tallies: break
             }
+        }
+        // A phase whose label has left the screen keeps a mark beside the name.
+        for lane in diagram.lanes {
+            guard let row = rows.rows[.node(lane.node)],
+                let (phase, column) = columns.phases(of: lane).last(where: { $0.column <= offset }), column <= offset
+            else { continue }
+            let mark =
+                (phase.words + phase.words.map { $0.filter { $0 != " " } }).fitting(4)
+                ?? String(phase.words.last?.prefix(4) ?? "")
+            canvas.writeRight(mark, row: row, before: namesWidth, style: phase.style.bold)
         }
     }
 
@@ -202,16 +197,12 @@ package struct TimePainter {
             if rows.pitch == 1 {
                 ["The window is too low for messages."]
             } else if hiddenTracks > 0 {
-                [
-                    "Only the latest calls have room. Time runs to the right, not to scale.",
-                    "Only the latest calls fit.",
-                ]
+                ["Only the latest calls have room.", "Only the latest calls fit."]
             } else {
                 [
-                    "Time runs to the right, in order but not to scale. A label is where its message leaves. ▼▲ arrive, ✕ is lost, ≈ only heartbeats and repeats.",
-                    "Time runs to the right, not to scale. ▼▲ arrive, ✕ is lost, ≈ only heartbeats and repeats.",
-                    "Time runs →, not to scale. ▼▲ arrive, ✕ is lost, ≈ only heartbeats and repeats",
-                    "▼▲ arrive, ✕ is lost, ≈ idle",
+                    "● sends a request, ▼▲ it arrives, ▽△ the answers arrive, × is lost, ═ is a candidate, ≈ only heartbeats",
+                    "● sends  ▼▲ arrives  ▽△ answers arrive  × lost  ═ candidate  ≈ only heartbeats",
+                    "● sends  ▼▲ arrives  ▽△ answers  × lost",
                 ]
             }
         canvas.write(notes.fitting(size.columns - 1) ?? "", row: row, column: 1, style: .faint)
@@ -219,13 +210,22 @@ package struct TimePainter {
 }
 
 extension TimeDiagram.Phase {
-    fileprivate var style: Style { Style(role.isFault ? .red : Ink(term)).filled(if: role == .leader) }
+    fileprivate var style: Style {
+        guard role != .follower else { return Style(.shade) }
+        return Style(role.isFault ? .red : Ink(term)).filled(if: role == .leader)
+    }
 }
 
 extension Canvas {
-    /// Replaces a cell by a space in its own style.
+    /// Returns the style for a text that begins at a cell. On a leader's bar, it has the bar's colours.
+    fileprivate func style(ofText own: Style, row: Int, column: Int) -> Style {
+        guard row < size.rows, column < size.columns, self[row, column].style.isFilled else { return own }
+        return own.ink == .red ? own.filled : self[row, column].style.bold
+    }
+
+    /// Replaces a piece of a lane by a space in its own style.
     fileprivate mutating func blank(row: Int, column: Int) {
-        guard row < size.rows, column < size.columns else { return }
+        guard row < size.rows, (0..<size.columns).contains(column) else { return }
         write(" ", row: row, column: column, style: self[row, column].style)
     }
 }

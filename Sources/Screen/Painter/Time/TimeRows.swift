@@ -13,7 +13,7 @@ struct TimeRows {
     /// `nil` if there is no room for it.
     let legend: Int?
 
-    private static let pitchMax = 6
+    private static let pitchMax = 5
 
     /// - Parameter clients: The tracks with a visible call, that with the latest call last.
     init(height: Int, nodes: [NodeID], clients: [TimeColumns.Track]) {
@@ -25,12 +25,15 @@ struct TimeRows {
         var rest = max(0, height - nodes.count - 1 - clientRows)
         pitch = min(TimeRows.pitchMax, 1 + max(rest >= gaps ? 1 : 0, (rest - 1) / gaps))
         rest -= (pitch - 1) * (nodes.count - 1)
-        let first = 1 + clientRows + (rest >= 2 ? 1 : 0)
+        let first = 1 + clientRows + (rest >= 3 ? 1 : 0)
         rows[.faults] = 0
         for (offset, track) in self.clients.enumerated() { rows[track] = 1 + offset }
         for (offset, node) in nodes.enumerated() { rows[.node(node)] = first + offset * pitch }
         body = 1..<first + max(0, nodes.count - 1) * pitch + 1
         legend = rest >= 1 ? height - 1 : nil
+        for (offset, node) in nodes.enumerated() where pitch > 1 && first + offset * pitch + 1 < legend ?? height {
+            rows[.tallies(node)] = first + offset * pitch + 1
+        }
     }
 }
 

@@ -34,7 +34,8 @@ struct ArrowRecorder: Sendable {
     }
 
     private var arrows: [Arrow] = []
-    private var underway: [UInt64: (arrow: Arrow, isShown: Bool)] = [:]
+    private var underway: [UInt64: (arrow: Arrow, isShown: Bool, message: RecordedMessage)] = [:]
+    private var answers = AnswerCount()
     private var links: [ClusterState.LinkID: Link] = [:]
 
     /// The number of messages on their way at which all are forgotten, because their ends must have been dropped.
@@ -54,6 +55,7 @@ struct ArrowRecorder: Sendable {
             var earlier = arrow
             earlier.end = nil
             earlier.isLost = false
+            earlier.tally = nil
             return earlier
         }
     }
@@ -65,11 +67,10 @@ struct ArrowRecorder: Sendable {
         case .began:
             links = [:]
             underway = [:]
+            answers = AnswerCount()
         case .sent(let sent): send(sent, at: moment, given: state)
-        case .delivered(let delivered): end(delivered.number, isLost: false, at: moment)
-        case .lost(let lost): end(lost.number, isLost: true, at: moment)
-        case .node(let node, _, .raft(.committed(let committed))) where state.load == nil:
-            if let leader = state[node]?.leader { reveal(commit: committed.to, from: leader, to: node, at: moment) }
+        case .delivered(let delivered): end(delivered.number, isLost: false, at: moment, given: state)
+        case .lost(let lost): end(lost.number, isLost: true, at: moment, given: state)
         case .node(let node, let term, .raft(let report)): note(report, of: node, in: term, at: moment)
         default: break
         }
@@ -95,7 +96,7 @@ struct ArrowRecorder: Sendable {
         var words = MessageWording(message, in: state).diagramWords
         var isShown = false
         if message.isRejection, let reason = link.refusal {
-            words = ["no: \(reason)"]
+            words = ["no: \(reason)", "no"]
             link.refusal = nil
         }
         if !message.isRoutine, !message.isHeartbeat, message.kind != .snapshotResponse {
@@ -117,9 +118,10 @@ struct ArrowRecorder: Sendable {
         let arrow = Arrow(
             number: sent.number, from: message.from, to: message.to,
             term: isAhead ? Term(message.term.rawValue - 1) : message.term, isAnswer: message.isAnswer,
-            words: words, start: moment, commit: message.commit)
+            isRefusal: message.isRejection || message.isGranted == false, words: words, start: moment)
         if underway.count >= ArrowRecorder.underwayMax { underway = [:] }
-        underway[sent.number] = (arrow, isShown)
+        underway[sent.number] = (arrow, isShown, message)
+        answers.noteSending(of: message, at: moment.at)
         guard isShown else { return }
         if message.isAnswer {
             // An answer needs its request.
@@ -129,16 +131,19 @@ struct ArrowRecorder: Sendable {
         show(arrow, at: moment)
     }
 
-    private mutating func end(_ number: UInt64, isLost: Bool, at moment: TimeDiagram.Moment) {
-        guard let (sent, isShown) = underway.removeValue(forKey: number) else { return }
+    private mutating func end(_ number: UInt64, isLost: Bool, at moment: TimeDiagram.Moment, given state: ClusterState)
+    {
+        guard let (sent, isShown, message) = underway.removeValue(forKey: number) else { return }
         var arrow = sent
         arrow.end = moment
         arrow.isLost = isLost
+        if !isLost, arrow.isAnswer { arrow.tally = answers.count(message, in: state) }
         var link = self[arrow.from, arrow.to]
         let isNews = isLost != link.isLosing && (isLost || link.contents.values.contains { $0.words == arrow.words })
         if isShown, let index = arrows.lastIndex(where: { $0.number == number }) {
             arrows[index].end = moment
             arrows[index].isLost = isLost
+            arrows[index].tally = arrow.tally
         } else if isNews {
             show(arrow, at: moment)
         }
@@ -156,13 +161,6 @@ struct ArrowRecorder: Sendable {
         self[from, to].hidden = nil
         self[from, to].isAnswerDue = !arrow.isAnswer
         show(arrow, at: moment)
-    }
-
-    /// Shows the heartbeat from which a follower has learned of a commit.
-    private mutating func reveal(commit: LogIndex, from: NodeID, to: NodeID, at moment: TimeDiagram.Moment) {
-        guard let sent = self[from, to].hidden?.commit, sent >= commit else { return }
-        self[from, to].hidden?.words = ["heartbeat: commit \(sent)", "commit \(sent)"]
-        reveal(from: from, to: to, at: moment)
     }
 
     private mutating func show(_ arrow: Arrow, at moment: TimeDiagram.Moment) {

@@ -79,9 +79,7 @@ package struct DiagramLog: Sendable {
             if case .raft(let report) = nodeEvent { note(report, of: node, at: moment) }
         case .settings: skippedRules = []
         case .command(let command) where command.isOnDiagram(in: state):
-            let text = command.text
-            let short = text.count > 20 ? String(text.prefix { $0 != " " }) : text
-            mark([text, short], isFault: command.isFault || command.name == .rule, at: moment)
+            mark(command.words(in: state), isFault: command.isFault || command.name == .rule, at: moment)
         case .printed(let printed) where printed.reportsFailure: mark(["the test fails"], isFault: true, at: moment)
         case .dropped where marks.last?.words != DiagramLog.gap: mark(DiagramLog.gap, isFault: false, at: moment)
         case .called(let call) where call.owner == .user:
@@ -137,10 +135,8 @@ package struct DiagramLog: Sendable {
     private mutating func note(_ report: Observation, of node: NodeID, at moment: TimeDiagram.Moment) {
         switch report {
         case .committed(let committed) where state[node]?.role == .leader:
-            mark(["✓ commits \(committed.to)", "✓\(committed.to)"], on: node, isFault: false, at: moment)
+            mark(["commit \(committed.to)"], on: node, isFault: false, at: moment)
             return decisions.append(Decision(index: moment.index, node: node))
-        case .committed(let committed) where state.shows(.decisions) && state.load == nil:
-            return mark(["✓ commits \(committed.to)", "✓\(committed.to)"], on: node, isFault: false, at: moment)
         case .heldBack(let held):
             let words = ["no commit: entry \(held.index) is of term \(held.entryTerm)"]
             mark(words, on: node, isFault: false, at: moment)
@@ -235,6 +231,31 @@ extension TimeDiagram.Role {
 }
 
 extension CommandDone {
+    /// The command in the words of the history, if that has any, in several lengths.
+    fileprivate func words(in state: ClusterState) -> [String] {
+        if let label = news(in: state)?.label { return label.count > 1 ? label.dropLast() : label }
+        return [text, text.count > 20 ? String(text.prefix { $0 != " " }) : text]
+    }
+
+    private func news(in state: ClusterState) -> FaultNews? {
+        func nodes(_ references: [NodeReference]) -> NodeSet? {
+            let found = references.compactMap { state.node($0) }
+            return found.count == references.count && !found.isEmpty ? NodeSet(found) : nil
+        }
+        func stop(_ references: [NodeReference], _ how: CrashKind) -> FaultNews? {
+            nodes(references).map { .stopped($0, how, wasLeader: $0 == state.leader.map { [$0.id] }) }
+        }
+        return switch command {
+        case .nodes(.kill, let references): stop(references, .kill)
+        case .nodes(.power, let references): stop(references, .power)
+        case .nodes(.wipe, let references): stop(references, .wipe)
+        case .nodes(.pause, let references): nodes(references).map { .paused($0) }
+        case .isolate(let reference): state.node(reference).map { .isolated($0) }
+        case .links(.heal, []): .healed
+        default: nil
+        }
+    }
+
     /// Whether the command causes a fault, or changes links, members, disks or rules.
     fileprivate func isOnDiagram(in state: ClusterState) -> Bool {
         switch command {

@@ -49,6 +49,7 @@ package struct TimeDiagram: Sendable {
         package let to: NodeID
         package let term: Term
         package let isAnswer: Bool
+        package let isRefusal: Bool
         /// The message in words, in several lengths, the longest first.
         package internal(set) var words: [String]
         package let start: Moment
@@ -57,8 +58,15 @@ package struct TimeDiagram: Sendable {
         package internal(set) var isLost = false
         /// The timeline index from which on the message is known to matter.
         var shownFrom = 0
-        /// The leader's commit index, for an AppendEntries.
-        var commit: LogIndex?
+        /// For an answer that has arrived: its receiver's count of votes or copies.
+        package internal(set) var tally: Count?
+    }
+
+    package struct Count: Hashable, Sendable {
+        /// The tally in several lengths, the longest first.
+        package let words: [String]
+        /// True if the answer wasn't needed for a majority.
+        package let hadMajority: Bool
     }
 
     /// A commit, a fault or another turning point.
@@ -86,28 +94,15 @@ package struct TimeDiagram: Sendable {
 }
 
 extension TimeDiagram.Phase {
-    /// The label at its beginning.
-    package var label: String {
-        switch role {
-        case .follower, .candidate: term == .zero ? "" : "t\(term)"
-        case .leader: "★"
-        case .paused: "‖"
-        case .down: "✕"
-        case .halted: "!"
-        case .unknown: ""
-        }
-    }
-
-    /// Its description in several lengths, the longest first.
+    /// Its description in several lengths, the longest first. A follower needs none.
     package var words: [String] {
         switch role {
-        case .follower: term == .zero ? [] : ["term \(term)"]
-        case .candidate: ["candidate in term \(term)", "candidate"]
-        case .leader: ["★ leads term \(term)", "★ t\(term)"]
+        case .candidate: ["CANDIDATE t\(term)", "t\(term)"]
+        case .leader: ["★ LEADER t\(term)", "★ t\(term)"]
         case .paused: ["paused"]
         case .down: ["down"]
         case .halted: ["HALTED"]
-        case .unknown: []
+        case .follower, .unknown: []
         }
     }
 }

@@ -91,7 +91,7 @@ package struct StatusLine: View {
     private var clock: [Item] {
         let pill = Style.plain.filled
         if moment.isPast {
-            let key = moment.hasConsole ? "Esc Esc" : "Esc"
+            let key = (moment.hasConsole ? ActionID.close.key + " " : "") + moment.keyToPresent
             let time = Item.pill("PAST \(now.historyTime)", pill, .useful)
             return [time.shortening(to: .pill("PAST", pill, .essential)), .words("\(key): now", .usual)]
         }
@@ -104,7 +104,7 @@ package struct StatusLine: View {
         if presentation?.isPresenting == true {
             return [Item.words("n or Page Down", .usual).shortening(to: .words("n: next", .vital))]
         }
-        let key = moment.hasConsole ? "Ctrl-S" : "Space"
+        let key = (moment.hasConsole ? ActionID.freezeInConsole : .freeze).key
         return [
             .pill("FROZEN", pill, .essential), .words(moment.sizeClass >= .wide ? key + " continues" : key, .usual),
         ]

@@ -5,10 +5,10 @@ import RaftCore
 import Script
 
 /// A task's title, its verdict and its goals, below the status line.
-struct GoalsView: View {
-    let moment: Moment
+package struct GoalsView: View {
+    package let moment: Moment
 
-    init(_ moment: Moment) { self.moment = moment }
+    package init(_ moment: Moment) { self.moment = moment }
 
     /// The height of the view; 0 without a task, and in a browser, which has the goals beside the screen.
     var rows: Int {
@@ -21,22 +21,27 @@ struct GoalsView: View {
     private var lines: [StyledText] {
         guard let task = moment.activity.task, !moment.display.hasButtons else { return [] }
         let words =
-            wrapped(moment.verdictOnTask, style(of: task)) + wrapped(moment.sequelOfTask, .plain)
+            verdict(on: task) + wrapped(moment.sequelOfTask, .plain)
             + wrapped(moment.latestHint.map { "Hint: " + $0 }, .plain.bold)
         // In a small window, the picture needs the rows more than a list in which all is ticked.
-        return task.isSolved && moment.sizeClass != .large ? words : words + goalLines(of: task)
+        return task.isSolved && moment.sizeClass != .large ? words : words + lines(ofGoalsOf: task)
     }
 
-    private func style(of task: TaskState) -> Style {
-        task.hasTrouble && !task.isSolved ? .fault : .plain.bold
+    private func verdict(on task: TaskState) -> [StyledText] {
+        guard task.isSolved else { return wrapped(moment.verdictOnTask, task.hasTrouble ? .fault : .plain.bold) }
+        let pill = " SOLVED \(symbols.tick) "
+        let sentence = Glyph.wrapped(task.guide.conclusions.first ?? "", columns: width - pill.width - 1)
+        let indent = String(repeating: " ", count: pill.width + 1)
+        let first: StyledText = [(pill, .plain.bold.filled), (" " + (sentence.first ?? ""), .plain.bold)]
+        return [first] + sentence.dropFirst().map { [(indent + $0, .plain.bold)] }
     }
 
     private func wrapped(_ text: String?, _ style: Style) -> [StyledText] {
         text.map { Glyph.wrapped($0, columns: width).map { [($0, style)] } } ?? []
     }
 
-    /// Returns the goals, as many in a line as fit.
-    private func goalLines(of task: TaskState) -> [StyledText] {
+    /// Returns the goals, as many in a line as fit, or else one below the other.
+    package func lines(ofGoalsOf task: TaskState, sharesLines: Bool = true) -> [StyledText] {
         var lines: [StyledText] = []
         var room = 0
         for (goal, isMet) in task.goals {
@@ -48,7 +53,7 @@ struct GoalsView: View {
                 var parts: StyledText = [(text, isMet ? .plain.bold : .plain)]
                 if index == pieces.count - 1, !log.isEmpty { parts += log + [(" ", .plain)] }
                 let length = parts.reduce(0) { $0 + Glyph.width(of: $1.text) }
-                if pieces.count > 1 || length - 1 > room {
+                if !sharesLines || pieces.count > 1 || length - 1 > room {
                     lines.append([])
                     room = width
                 }

@@ -1,6 +1,7 @@
 import Canvas
 import Explanations
 import Moment
+import Picture
 import RaftCore
 import RaftEvents
 
@@ -17,8 +18,8 @@ package struct MessagePages: View {
         else { return nil }
         let message = sent.message
         let place = clusterState.inFlight[number].map { arrival(of: $0) } ?? "no longer in flight"
-        let lines = [.fact("term", "\(message.term)")] + fields(of: message).prefix(10) + [.fact("now", place)]
-        return ("\(message.from) → \(message.to): \(message.procedure)", lines.map { $0.text }, message)
+        let lines = (fields(of: message) + extensions(of: message)).prefix(11) + [.fact("now", place)]
+        return (message.title, lines.map { $0.text }, message)
     }
 
     var list: [Page.Line] {
@@ -46,11 +47,15 @@ package struct MessagePages: View {
         else { return [Page.Line("this message is no longer kept", .faint)] }
         guard index <= moment.run.past?.index ?? index else { return [Page.Line("not sent yet", .faint)] }
         let message = sent.message
-        var lines: [Page.Line] = [
-            .fact("message", message.summary), .fact("from", "\(message.from)", link: .open(.node(message.from))),
-            .fact("to", "\(message.to)", link: .open(.node(message.to))), .fact("term", "\(message.term)"),
-            .fact("sent at", timeline[index].at.clockText, link: .showMoment(index)),
-        ]
+        var lines = fields(of: message) + [.heading("More")]
+        if let source = message.source { lines.append(.fact("defined in", source)) }
+        if let name = message.name { lines.append(.fact("its own name", name)) }
+        lines +=
+            extensions(of: message) + [
+                .fact("from", "\(message.from)", link: .open(.node(message.from))),
+                .fact("to", "\(message.to)", link: .open(.node(message.to))),
+                .fact("sent at", timeline[index].at.historyTime, link: .showMoment(index)),
+            ]
         if let original = sent.copyOf { lines.append(.fact("copy of", "#\(original)")) }
         if let flight = clusterState.inFlight[number] {
             lines.append(.fact("now", arrival(of: flight)))
@@ -61,42 +66,61 @@ package struct MessagePages: View {
             lines.append(.fact("ended", timeline[end].explanation.sentence, link: .showMoment(end)))
             lines += WhyPage(moment).checkLines(at: end, columns: columns)
         }
-        return lines + [.heading((message.name.map { "\($0): " } ?? "") + message.procedure)] + fields(of: message)
-            + [.fact("why it was sent", "Enter shows the cause", link: .explain(index))]
+        return lines + [.fact("why it was sent", "Enter shows the cause", link: .explain(index))]
             + frameLines(of: sent, columns: columns)
     }
 
-    /// Returns the message's fields, with the paper's names where it has them.
+    /// `AppendEntries n5 → n1`.
+    func title(of number: UInt64, sentAt index: Int?) -> String {
+        guard let index, timeline.indices.contains(index), case .sent(let sent) = timeline[index].kind else {
+            return "Message #\(number)"
+        }
+        return sent.message.title
+    }
+
+    /// The most entries of a message that are listed.
+    private static let entriesMax = 64
+
+    /// Returns the fields that the paper has, in the order of its Figure 2.
     private func fields(of message: RecordedMessage) -> [Page.Line] {
         let isRequest = message.kind == .voteRequest
-        var fields: [(name: String, value: String?)] = [
-            ("candidateId", isRequest ? "\(message.from)" : nil),
+        let entries = (message.entries ?? []).prefix(MessagePages.entriesMax).enumerated().map { offset, entry in
+            let index = message.previous.map { "\($0.index.advanced(by: offset + 1))" } ?? "?"
+            return Page.Line.fact("  \(index)", "term \(entry.term), \(entry.summary), \(entry.byteCount) bytes")
+        }
+        let head = facts([
+            ("term", "\(message.term)"), ("candidateId", isRequest ? "\(message.from)" : nil),
             ("lastLogIndex", isRequest ? message.last.map { "\($0.index)" } : nil),
             ("lastLogTerm", isRequest ? message.last.map { "\($0.term)" } : nil),
-            ("by transfer", message.ignoresLeader.map { $0 ? "yes" : "no" }),
             ("voteGranted", message.isGranted.map { "\($0)" }),
             ("leaderId", message.kind == .append ? "\(message.from)" : nil),
             ("prevLogIndex", message.previous.map { "\($0.index)" }),
             ("prevLogTerm", message.previous.map { "\($0.term)" }),
-            ("leaderCommit", message.commit.map { "\($0)" }),
-            ("success", message.kind == .appendResponse ? "\(!message.isRejection)" : nil),
+            ("entries", message.entries.map { $0.isEmpty ? "none: a heartbeat" : "\($0.count)" }),
+        ])
+        return head + entries
+            + facts([
+                ("leaderCommit", message.commit.map { "\($0)" }),
+                ("success", message.kind == .appendResponse ? "\(!message.isRejection)" : nil),
+                ("snapshot up to", isRequest ? nil : message.last.map { "\($0)" }),
+                ("part", message.count.map { "\($0) bytes from \(message.offset ?? 0) of \(message.size ?? 0)" }),
+            ])
+    }
+
+    /// Returns the fields that the paper doesn't have.
+    private func extensions(of message: RecordedMessage) -> [Page.Line] {
+        facts([
+            ("by transfer", message.ignoresLeader.map { $0 ? "yes" : "no" }),
             ("match", message.match.map { "\($0), on disk" }),
-            ("rejects what follows", message.rejected.map { "\($0)" }),
-            ("hint", message.hint.map { "\($0)" }), ("disk lost, log ends at", message.lost.map { "\($0)" }),
-            ("snapshot up to", isRequest ? nil : message.last.map { "\($0)" }),
-            ("part", message.count.map { "\($0) bytes from \(message.offset ?? 0) of \(message.size ?? 0)" }),
-            ("has", message.received.map { "\($0) bytes" }), ("round", message.round.map { "\($0.rawValue)" }),
-            ("context", message.context.map { "\($0)" }),
+            ("rejects what follows", message.rejected.map { "\($0)" }), ("hint", message.hint.map { "\($0)" }),
+            ("disk lost, log ends at", message.lost.map { "\($0)" }), ("has", message.received.map { "\($0) bytes" }),
+            ("round", message.round.map { "\($0.rawValue)" }), ("context", message.context.map { "\($0)" }),
             ("index", message.kind == .readIndexResponse ? message.index?.description ?? "none" : nil),
-        ]
-        if let entries = message.entries {
-            fields.append(("entries", entries.isEmpty ? "none: a heartbeat" : "\(entries.count)"))
-            for (offset, entry) in entries.prefix(64).enumerated() {
-                let index = message.previous.map { "\($0.index.advanced(by: offset + 1))" } ?? "?"
-                fields.append(("  \(index)", "term \(entry.term), \(entry.summary), \(entry.byteCount) bytes"))
-            }
-        }
-        return fields.compactMap { name, value in value.map { .fact(name, $0) } }
+        ])
+    }
+
+    private func facts(_ fields: [(name: String, value: String?)]) -> [Page.Line] {
+        fields.compactMap { name, value in value.map { .fact(name, $0) } }
     }
 }
 
@@ -115,22 +139,36 @@ extension Event {
 }
 
 extension RecordedMessage {
-    /// The remote procedure call that it belongs to, with the section of the paper or thesis.
-    fileprivate var procedure: String {
-        switch kind {
-        case .voteRequest: isPreVote == true ? "PreVote (thesis §9.6)" : "RequestVote (Figure 2)"
-        case .voteResponse: (isPreVote == true ? "PreVote" : "RequestVote") + " response"
-        case .append where entries == nil: "AppendEntries without entries (Figure 2)"
-        case .append: "AppendEntries (Figure 2)"
+    fileprivate var title: String { "\(procedure) \(from) → \(to)" }
+
+    /// The remote procedure call that it belongs to.
+    private var procedure: String {
+        let election = isPreVote == true ? "PreVote" : "RequestVote"
+        return switch kind {
+        case .voteRequest: election
+        case .voteResponse: election + " response"
+        case .append: entries == nil ? "AppendEntries without entries" : "AppendEntries"
         case .appendResponse: "AppendEntries response"
-        case .timeoutNow: "TimeoutNow (thesis §3.10)"
-        case .snapshot: "InstallSnapshot (Figure 13)"
+        case .timeoutNow: "TimeoutNow"
+        case .snapshot: "InstallSnapshot"
         case .snapshotResponse: "InstallSnapshot response"
-        case .readIndexRequest: "ReadIndex (thesis §6.4)"
+        case .readIndexRequest: "ReadIndex"
         case .readIndexResponse: "ReadIndex response"
-        case .proposal: "Command forwarded to the leader"
-        case .transferRequest: "Leadership transfer (thesis §3.10)"
-        case .other: "Unknown to this program"
+        case .proposal: "Forwarded command"
+        case .transferRequest: "Leadership transfer"
+        case .other: "Unknown message"
+        }
+    }
+
+    /// The place in the paper or the thesis that defines it.
+    fileprivate var source: String? {
+        switch kind {
+        case .voteRequest, .voteResponse: isPreVote == true ? "thesis §9.6" : "Figure 2"
+        case .append, .appendResponse: "Figure 2"
+        case .timeoutNow, .transferRequest: "thesis §3.10"
+        case .snapshot, .snapshotResponse: "Figure 13"
+        case .readIndexRequest, .readIndexResponse: "thesis §6.4"
+        case .proposal, .other: nil
         }
     }
 }

@@ -12,24 +12,30 @@ struct NodePage: View {
 
     func lines(of id: NodeID) -> [Page.Line] {
         guard let node = clusterState[id] else { return [] }
-        return standingLines(node) + reportLines(node) + persistentLines(node) + volatileLines(node) + leaderLines(node)
-            + storeLines(node)
+        let figure2 = persistentLines(node) + volatileLines(node) + leaderLines(node)
+        return troubleLines(node) + reportLines(node) + figure2 + storeLines(node) + [.heading("More")]
+            + standingLines(node)
+    }
+
+    private func troubleLines(_ node: NodeState) -> [Page.Line] {
+        [("halted", node.halted), ("failed", node.failure)].compactMap { name, reason in
+            reason.map { .fact(name, $0, .fault) }
+        }
     }
 
     private func standingLines(_ node: NodeState) -> [Page.Line] {
         let card = moment.picture.cards.first { $0.id == node.id }
         var lines =
             card.map { [Page.Line.fact("role", $0.role.words[0], $0.role.isFault ? .fault : .plain.bold)] } ?? []
-        if let halted = node.halted { lines.append(.fact("halted", halted, .fault)) }
-        if let failure = node.failure { lines.append(.fact("failed", failure, .fault)) }
         lines.append(.fact("leader", node.leader?.description ?? "unknown"))
         lines.append(.fact("members", node.members?.description ?? "as the cluster began"))
-        if let port = node.port { lines.append(.fact("listens on", "127.0.0.1:\(port)")) }
         lines.append(.fact("election timer", timerText(node)))
         if clusterState.shows(.messages) {
             lines.append(
                 .fact("messages", "\(clusterState.inFlight.count) on their way in the cluster", link: .open(.messages)))
         }
+        if clusterState.shows(.algorithm), !node.isWiped { lines.append(.fact("incarnation", "\(node.incarnation)")) }
+        if let port = node.port { lines.append(.fact("listens on", "127.0.0.1:\(port)")) }
         return lines
     }
 
@@ -73,7 +79,6 @@ struct NodePage: View {
         if let incoming = node.incoming {
             lines.append(.fact("", "receiving the leader's: \(incoming.received) of \(incoming.size) bytes"))
         }
-        if clusterState.shows(.algorithm) { lines.append(.fact("incarnation", "\(node.incarnation)")) }
         if node.disk != .ok { lines.append(.fact("disk", node.disk.rawValue, .fault)) }
         return lines
     }

@@ -46,11 +46,13 @@ struct OptionsPage: View {
     private func line(
         _ name: String, _ value: String, _ sentence: String, _ link: Page.Link, _ isOn: Bool = true
     ) -> Page.Line {
-        Page.Line(
+        var line = Page.Line(
             [
                 (name.padded(to: 19, gap: 1), .plain.bold),
                 (value.padded(to: 14, gap: 1), isOn ? .plain.bold : .faint),
                 (sentence, .plain),
             ], link: moment.run.limits[.options] == nil ? link : nil)
+        line.detail = "\(name): \(sentence)."
+        return line
     }
 }

@@ -2,6 +2,7 @@ import Canvas
 import ClusterControl
 import KeyValue
 import Moment
+import Painter
 import Picture
 import RaftCore
 import RaftEvents
@@ -36,6 +37,9 @@ package enum Page: Hashable, Sendable {
         package var pieces: StyledText
         /// The effect of Enter; `nil` if Enter does nothing.
         package var link: Link?
+        package var isHeading: Bool = false
+        /// The text below the page while the line is chosen. A line that has one is cut instead of wrapped.
+        package var detail: String?
 
         init(_ text: String, _ style: Style = .plain, link: Link? = nil) {
             pieces = [(text, style)]
@@ -50,7 +54,11 @@ package enum Page: Hashable, Sendable {
         /// The line without styles and trailing blanks.
         package var text: String { pieces.map { $0.text }.joined().withoutTrailingSpaces }
 
-        static func heading(_ text: String) -> Line { Line(text, .plain.bold) }
+        static func heading(_ text: String) -> Line {
+            var line = Line(text, .faint)
+            line.isHeading = true
+            return line
+        }
 
         /// Returns a line with a name and its value.
         static func fact(_ name: String, _ value: String, _ style: Style = .plain, link: Link? = nil) -> Line {
@@ -87,7 +95,7 @@ package enum Page: Hashable, Sendable {
         case .key(let key): ValuePage(moment: moment, key: key, columns: columns).lines
         case .options:
             (moment.run.limits[.options].map { [Line($0, .faint)] } ?? []) + OptionsPage(moment: moment).lines
-        case .rules: RulesPage(moment: moment).lines
+        case .rules: RulesPage(moment: moment).lines(columns: columns)
         case .audience: AudiencePage(moment: moment).lines(columns: columns)
         case .summary: SummaryPage(moment).lines(columns: columns)
         case .why(let indices): WhyPage(moment).lines(of: indices, columns: columns)
@@ -95,23 +103,20 @@ package enum Page: Hashable, Sendable {
         }
     }
 
-    /// Returns `text`, cut or padded to exactly `width` columns, of which at least the last one is blank.
-    static func fitted(_ text: String, to width: Int) -> String {
-        var fitted = ""
-        var taken = 0
-        for glyph in Glyph.all(in: text) {
-            guard taken + glyph.width < width else { break }
-            fitted += glyph.text
-            taken += glyph.width
+    /// Returns the picture above the lines; `nil` if the page has none.
+    package func header(at moment: Moment) -> Canvas? {
+        guard case .node(let node) = self, moment.sizeClass >= .standard, let view = moment.viewpoint(of: node) else {
+            return nil
         }
-        return fitted + String(repeating: " ", count: width - taken)
+        return ViewpointPainter(view, sizeClass: moment.sizeClass, isASCII: moment.symbols.isASCII)
+            .paintTileAndLog(columns: moment.size.columns)
     }
 
-    package var title: String {
+    package func title(at moment: Moment) -> String {
         switch self {
-        case .node(let node): "\(node)"
+        case .node(let node): "The state of \(node)"
         case .messages: "Messages in flight"
-        case .message(let number, _): "Message #\(number)"
+        case .message(let number, let index): MessagePages(moment: moment).title(of: number, sentAt: index)
         case .entries: "Entries"
         case .keys: "Keys"
         case .key: "Key and value"
@@ -127,7 +132,8 @@ package enum Page: Hashable, Sendable {
     package var effectOfEnter: String? {
         switch self {
         case .node, .key: "open"
-        case .messages, .message: "details"
+        case .messages: "fields"
+        case .message: "open"
         case .keys: "read its value"
         case .options: "change"
         case .rules: "last use"

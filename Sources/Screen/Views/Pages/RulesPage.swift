@@ -5,8 +5,7 @@ import Picture
 import RaftCore
 import RaftEvents
 
-/// The protocol's rules. Rules that were used just now are highlighted, with the node that used them, and so are rules
-/// that are switched off.
+/// The protocol's rules. Those that were used just now are bold, and only one that is switched off has a mark.
 package struct RulesPage: View {
     package let moment: Moment
 
@@ -15,11 +14,11 @@ package struct RulesPage: View {
         [nil] + RuleLine.allCases.filter { $0.group == group }.map { Optional($0) }
     }
 
-    var lines: [Page.Line] {
+    func lines(columns: Int) -> [Page.Line] {
         let atWork = shownRulesAtWork
         return RuleLine.Group.allCases.flatMap { group in
             [Page.Line.heading(group.rawValue)]
-                + RuleLine.allCases.filter { $0.group == group }.map { line(of: $0, atWork[$0]) }
+                + RuleLine.allCases.filter { $0.group == group }.map { line(of: $0, atWork[$0], columns: columns) }
         }
     }
 
@@ -36,22 +35,26 @@ package struct RulesPage: View {
     /// How long a rule stays highlighted after its use, in cluster time.
     private static let glow = Interval.milliseconds(60)
 
-    private func line(of rule: RuleLine, _ firing: RulesAtWork.Firing?) -> Page.Line {
+    private func line(of rule: RuleLine, _ firing: RulesAtWork.Firing?, columns: Int) -> Page.Line {
         let isOff = rule.rule.map { clusterState.settings?.rulesOff.contains($0.name) == true } ?? false
         let isLit = firing.map { now - $0.at <= Self.glow } ?? false
         let style: Style = isOff ? .fault : isLit ? .plain.bold : .plain
-        // Whether another program keeps a rule isn't known.
-        let isOn = rule.rule != nil && clusterState.shows(.settings)
-        let mark = isOff ? "OFF " : isLit ? "\(symbols.atWork)   " : isOn ? "\(symbols.tick)   " : "    "
+        let sentence = (isOff ? "OFF " : "") + rule.sentence
+        let section = rule.section.replacing("Figure", with: "Fig.")
+        let room = min(columns, RulesPage.widthMax) - section.width
+        var line = Page.Line([(sentence.padded(to: room, gap: 1), style), (section, .faint)])
+        var remarks = line.pieces.width > columns + 1 ? ["\(sentence) (\(section))."] : []
         if let skip = rule.rule.flatMap({ moment.run.shownRecent.rules.firstSkips[$0.name] }) {
-            let text = "\(mark)first skipped by \(skip.node) at \(skip.at.clockText): \(rule.sentence)"
-            return Page.Line(text, style, link: .showChecks(skip.index))
+            remarks.append("It was first skipped by \(skip.node) at \(skip.at.historyTime).")
+            line.link = .showChecks(skip.index)
+        } else if let firing {
+            remarks.append("It was last used by \(firing.node) at \(firing.at.historyTime).")
+            line.link = .explain(firing.index)
         }
-        let use = firing.map { "\($0.node) \($0.at.clockText)" } ?? ""
-        return Page.Line(
-            [
-                (Page.fitted(mark, to: 4), style), (Page.fitted(rule.sentence, to: 66), style),
-                (Page.fitted(rule.section, to: 17), .faint), (use, isLit ? style : .faint),
-            ], link: firing.map { .explain($0.index) })
+        line.detail = moment.run.spokenNames.put(into: remarks.joined(separator: " "))
+        return line
     }
+
+    /// The width beyond which a reference would be too far from its rule.
+    private static let widthMax = 86
 }

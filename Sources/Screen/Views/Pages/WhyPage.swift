@@ -38,7 +38,7 @@ package struct WhyPage: View {
         for (step, index) in indices.enumerated() where timeline.indices.contains(index) {
             let event = timeline[index]
             guard let words = words(at: step, of: indices, explaining: line) else { continue }
-            let head = (line == nil ? event.at.clockText : event.at.historyTime) + (step == 0 ? "  " : "  because ")
+            let head = event.at.historyTime + (step == 0 ? "  " : "  because ")
             let style: Style = event.isCommand || step == 0 ? .plain.bold : .plain
             let room = max(20, columns - Glyph.width(of: head))
             for (number, text) in Glyph.wrapped(words, columns: room).enumerated() {
@@ -62,6 +62,8 @@ package struct WhyPage: View {
         let event = timeline[indices[step]]
         guard let line else { return event.screenLine(given: clusterState) }
         guard step > 0 else { return moment.history.text(of: line) }
+        // A key gives a client's command, which the user has never typed. The call after it says the same.
+        if case .command(let done) = event.kind, case .client? = done.command { return nil }
         if event.isImplied(by: timeline[indices[step - 1]]) { return nil }
         let cause = indices.dropFirst(step + 1).first.flatMap { timeline.indices.contains($0) ? timeline[$0] : nil }
         // The sentence continues after "because".

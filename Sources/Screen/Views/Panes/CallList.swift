@@ -74,10 +74,10 @@ package struct CallList: View {
         let result = operation.answer.map { $0.result == .unknown ? "no answer" : "\($0.result)" } ?? "waits"
         let isAtFault = isAtFault(operation)
         return [
-            (Page.fitted((isAtFault ? "!" : "") + call.client, to: 8), isAtFault ? style(of: operation) : .faint),
-            (Page.fitted(request, to: moment.sizeClass == .narrow ? 14 : 26), .plain),
-            (Page.fitted(result, to: 17), style(of: operation).bold),
-            (Page.fitted(((operation.answer?.at ?? now) - operation.at).inWords, to: 9), .faint),
+            (fitted((isAtFault ? "!" : "") + call.client, to: 8), isAtFault ? style(of: operation) : .faint),
+            (fitted(request, to: moment.sizeClass == .narrow ? 14 : 26), .plain),
+            (fitted(result, to: 17), style(of: operation).bold),
+            (fitted(((operation.answer?.at ?? now) - operation.at).inWords, to: 9), .faint),
         ]
     }
 
@@ -89,3 +89,6 @@ package struct CallList: View {
         return (String(repeating: " ", count: start) + line + end, style(of: operation))
     }
 }
+
+/// Returns a text in exactly `width` columns, of which at least the last one is blank.
+private func fitted(_ text: String, to width: Int) -> String { text.cut(to: width - 1).padded(to: width) }

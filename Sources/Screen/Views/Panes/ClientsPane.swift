@@ -78,7 +78,7 @@ package struct ClientsPane: View {
         let isOver = !moment.run.hasTraffic && !moment.isPast && !moment.isStaged
         let isEscapeFree = viewport.isPlain || viewport.focus == .clients
         guard isOver, isEscapeFree, !moment.display.hasButtons else { return [] }
-        let key = moment.hasConsole ? "Esc Esc" : "Esc"
+        let key = (moment.hasConsole ? ActionID.close.key + " " : "") + ActionID.leave.key
         let words = moment.sizeClass == .narrow ? "closes" : "returns to the usual screen"
         return [(" \(key) ", .plain.bold), ("\(words) ", .faint)]
     }

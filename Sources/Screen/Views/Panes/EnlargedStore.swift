@@ -55,8 +55,10 @@ struct EnlargedStore: View {
         let shortNames = names.map { $0.abbreviated(to: nameWidth, among: names) }
         let nameColumn = rest.takeLeft(nameWidth + 3)
         write(["key"] + shortNames, in: nameColumn, on: &canvas)
-        if let chosen = keys.firstIndex(where: { $0 == list.chosenKey }) {
-            canvas.restyle(row: area.row + 1 + chosen, columns: nameColumn.columns.dropLast()) { $0 = $0.filled }
+        defer {
+            if let chosen = keys.firstIndex(where: { $0 == list.chosenKey }) {
+                Frame.select(row: area.row + 1 + chosen, columns: area.columns, on: &canvas)
+            }
         }
         guard clusterState.shows(.stores) || clusterState.clientStore != nil else {
             return write(["not shown: the command keys lists them"], in: rest, on: &canvas)

@@ -27,9 +27,11 @@ package struct HistoryView: View {
     ///   - rows: The rows of the layout's strip that the prompt and the keys leave free.
     ///   - isCovered: True while a page or a list is open.
     ///   - isTimelineCovered: True while a notice has the first of the rows.
-    package init(_ moment: Moment, _ layout: Layout, rows: Range<Int>, isCovered: Bool, isTimelineCovered: Bool) {
+    package init(
+        _ moment: Moment, _ layout: Layout, keys: [Button], rows: Range<Int>, isCovered: Bool, isTimelineCovered: Bool
+    ) {
         self.moment = moment
-        picture = moment.lens == nil ? BodyView(moment, layout).picture : nil
+        picture = moment.lens == nil ? BodyView(moment, layout, keys: keys).picture : nil
         hasChart = layout.hasClients
         // The console has a rule of its own.
         var hasTimeline = moment.lens?.hidesCluster != true && !moment.showsConsole
@@ -125,11 +127,12 @@ package struct HistoryView: View {
     }
 
     /// Returns the keys of a pane without a frame.
-    private func keys(after note: StyledText) -> PaneKeys? {
-        guard let layout = picture?.layout, !layout.isFramed, area != nil else { return nil }
-
-        return PaneKeys(
-            moment, layout, width: moment.size.columns - titleWidth - note.width - HistoryView.timelineWidthMin)
+    private func keys(after note: StyledText) -> FrameKeys? {
+        guard let picture, !picture.layout.isFramed, area != nil else { return nil }
+        let pane = viewport.isOnMessages ? "Messages" : viewport.focus.title
+        return FrameKeys(
+            picture.keys, of: viewport.focus == .history ? nil : pane,
+            width: moment.size.columns - titleWidth - note.width - HistoryView.timelineWidthMin)
     }
 
     /// The waiting calls that don't fit into the headline, a lesson's last answer, and a counter.

@@ -47,9 +47,9 @@ extension PictureView {
         }
     }
 
-    var keysInFrame: (keys: PaneKeys, row: Int, end: Int)? {
+    var keysInFrame: (keys: FrameKeys, row: Int, end: Int)? {
         guard layout.isFramed, let place = layout.panes[viewport.focus] else { return nil }
-        let keys = PaneKeys(moment, layout, width: place.size.columns - 2)
+        let keys = FrameKeys(keys, width: place.size.columns - 2)
         return (keys, place.rows.upperBound - 1, place.columns.upperBound - 1)
     }
 

@@ -10,6 +10,8 @@ import RaftEvents
 package struct PictureView: View {
     package let moment: Moment
     package let layout: Layout
+    /// The keys of the pane that has the focus.
+    let keys: [Button]
 
     /// The waiting calls, if the headline has no room for them.
     var callsOutOfSight: [String] {
@@ -92,6 +94,21 @@ package struct PictureView: View {
         case .wall?: .wall
         case nil: nil
         }
+    }
+
+    /// Draws the nodes in the rows above a page: as whole tiles, or as rows.
+    package func drawNodes(in area: Rect, on canvas: inout Canvas) {
+        var needs = moment.needs
+        (needs.content, needs.headline) = (.panes, .hidden)
+        (needs.hasHistory, needs.hasClients, needs.hasCounter) = (false, false, false)
+        (needs.hasConsole, needs.hasSecondKeyRow) = (false, false)
+        // The status bar, the timeline and the key bar aren't drawn.
+        let layout = Layout(Size(rows: area.size.rows + 3, columns: area.size.columns), needs)
+        var nodes = Canvas(layout.window)
+        PictureView(moment: moment, layout: layout, keys: []).draw(on: &nodes)
+        var part = Canvas(area.size)
+        part.draw(nodes, row: -1, column: 0)
+        canvas.draw(part, row: area.row, column: 0)
     }
 
     /// The picture for the summary of a lecture.

@@ -4,7 +4,7 @@ class DiagramView {
   #plot = htmlOf('div', 'plot')
   #follows = true
   element = htmlOf('div', 'diagram', htmlOf('div', 'lanes', this.#names, this.#plot),
-    htmlOf('p', 'legend', 'Time runs to the right, not to scale. Arrows are messages, ✕ is a lost one, ≈ stands for heartbeats only.'))
+    htmlOf('p', 'legend', 'Time runs to the right, not to scale. Solid arrows are requests, dashed ones answers, ✕ is a lost message, ≈ stands for heartbeats only.'))
 
   constructor() {
     this.#plot.onscroll = ({ target: { scrollLeft, scrollTop, scrollWidth, clientWidth } }) => {
@@ -30,17 +30,14 @@ class DiagramView {
     const labelsAt = (labels, y) => labels.map(({ column, words, isFault }, index) =>
       text(column, y, isFault ? 'label fault' : 'label', wordsWithin(words, letters((labels[index + 1]?.column ?? width + 1) - column - 2))))
 
-    const phase = ({ start, end, look, ink, words }, y) => {
-      const left = Math.max(0, start), label = words.find(words => words.length <= letters(end - left) - 1)
-      return svgOf('g', { class: `phase ${look} ${ink}` },
-        svgOf('line', { x1: x(left), x2: x(end), y1: y, y2: y }), label && text(left + .5, y + .95 * em, '', label))
-    }
-    const arrow = ({ from, to, start, end, ink, fate }) => {
+    const phase = ({ start, end, look, ink }, y) => svgOf('g', { class: `phase ${look} ${ink}` },
+      svgOf('line', { x1: x(Math.max(0, start)), x2: x(end), y1: y, y2: y }))
+    const arrow = ({ from, to, start, end, ink, fate, isAnswer }) => {
       const one = { x: x(start), y: ys.get(from) }, goal = { x: x(end), y: ys.get(to) }
       if (one.y === undefined || goal.y === undefined) return null
       const tip = { x: goal.x, y: one.y + (goal.y - one.y) * (fate === 'arrived' ? 1 : fate === 'lost' ? .8 : .5) }
       const turn = `translate(${tip.x} ${tip.y}) rotate(${Math.atan2(tip.y - one.y, tip.x - one.x) * 180 / Math.PI})`
-      return svgOf('g', { class: `arrow ${ink}` }, svgOf('line', { x1: one.x, y1: one.y, x2: tip.x, y2: tip.y }),
+      return svgOf('g', { class: classesOf(`arrow ${ink}`, { answer: isAnswer }) }, svgOf('line', { x1: one.x, y1: one.y, x2: tip.x, y2: tip.y }),
         fate === 'lost' ? svgOf('text', { ...tip, class: 'loss' }, '✕') : svgOf('path', { d: 'M-3 0 L-13 -4 L-13 4 Z', transform: turn }))
     }
     const call = ({ start, end, isStale, words }, y) => {
@@ -56,14 +53,13 @@ class DiagramView {
       ...faults.map(({ column, isFault }) => guide(column + .4, classesOf('guide', { fault: isFault }))),
       ...lanes.flatMap(({ name, phases }) => phases.map(each => phase(each, ys.get(name)))),
       ...arrows.map(arrow),
-      // A phase has its words below the lane, so its short label above is left out.
-      ...lanes.flatMap(({ name, labels }) => labelsAt(labels.filter(({ words }) => !/^(t\d+|★)$/.test(words[0])), ys.get(name) - .8 * em)),
+      ...lanes.flatMap(({ name, labels, tallies }) => [...labelsAt(labels, ys.get(name) - .8 * em), ...labelsAt(tallies, ys.get(name) + .95 * em)]),
       ...clients.flatMap(({ calls, labels }, index) => [...calls.map(each => call(each, clientY(index))), ...labelsAt(labels, clientY(index))]),
       ...idleTimes.map(({ column, words }) => svgOf('text', { x: x(column), y: row / 2, class: 'idle' }, svgOf('title', {}, words), '≈')),
       ...labelsAt(faults, row / 2)))
     const name = (words, y) => Object.assign(htmlOf('b', '', words), { style: `top: ${y}px` })
     this.#names.replaceChildren(...clients.map((client, index) => name(client.name, clientY(index))), ...lanes.map(lane => name(lane.alias ? `${lane.name} ${lane.alias}` : lane.name, ys.get(lane.name))))
-    this.#names.style.minWidth = `${2.2 + .6 * Math.max(-2, ...lanes.map(({ alias }) => alias?.length ?? -2))}em`
+    this.#names.style.minWidth = `${2.2 + .6 * Math.max(clients.length ? 1 : -2, ...lanes.map(({ alias }) => alias?.length ?? -2))}em`
     if (follows) plot.scrollLeft = plot.scrollWidth
     this.#follows = follows
   }

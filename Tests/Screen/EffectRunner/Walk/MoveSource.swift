@@ -81,7 +81,7 @@ struct MoveSource {
         case ..<48: return [line(of: random.choice(LineWriter.forms), in: model), pause]
         case ..<60: return keys(among: Action.nodes + Action.links + Action.writes, in: model) + [pause]
         case ..<78: return keys(among: model.offeredActions, in: model) + [pause]
-        case ..<90: return keys(among: Action.all, in: model)
+        case ..<90: return keys(among: Action.groups.flatMap(\.actions), in: model)
         case ..<94: return [.key(random.choice(MoveSource.keyNames))]
         case ..<97: return [.click(row: Int(random.below(26)), column: Int(random.below(85)))]
         case ..<99:
@@ -130,6 +130,7 @@ extension Model {
     var offeredActions: [Action] {
         let bar = screen.footer.keyBar
         let ids = (bar.lower + bar.upper).filter(\.button.isEnabled).compactMap(\.button.action)
-        return (overlays.top?.actions(at: moment) ?? Action.all).filter { ids.contains($0.id) }
+        return overlays.top?.actions(at: moment).filter { ids.contains($0.id) }
+            ?? ids.compactMap { KeyScope.at(moment).action($0, at: moment) }
     }
 }

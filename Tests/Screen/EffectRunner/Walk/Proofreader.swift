@@ -93,6 +93,7 @@ struct Proofreader {
 
     private var hidesNewestLine: Bool {
         guard let line = moment.history.lines.last, moment.layout.hasHistory else { return false }
+        guard moment.run.viewport.chosenLine == nil else { return false }
         let sign = HistoryPainter.sign(of: moment.history.tone(of: line)).text
         let start = "\(line.time) \(sign) \(moment.history.text(of: line).prefix { $0 != " " })"
         // A long answer in the console covers it. So does a notice or a lesson's last answer, if it has only one row.

@@ -75,7 +75,7 @@ struct WalkTests {
                     walker.make(.key(key))
                 }
             }
-            #expect(session.screen.contains("Solved! "), "WALK='\(walker.walk)'\n\(session.screen)")
+            #expect(session.screen.contains("SOLVED "), "WALK='\(walker.walk)'\n\(session.screen)")
             for flaw in walker.checker.falsehoods.values { Issue.record("WALK='\(walker.walk)'\n\(flaw)") }
         }
     }

@@ -1,0 +1,6 @@
+import Moment
+
+extension KeyScope {
+    static let diagram = KeyScope(
+        "In the diagram", sharing: Action.inViews, frame: [], [Action.closingView(.diagram, named: "diagram")])
+}
