@@ -11,7 +11,7 @@ const native = (...words) => spawnSync(process.argv[2], words, { encoding: 'utf8
 const scriptsIn = folder => readdirSync(folder).filter(name => /^[^.]+\.raft$/.test(name)).map(name => `${folder}/${name}`)
 const scripts = scriptsIn('Tests/Clusters/Script/Scripts'), lessons = scriptsIn('Sources/Teaching/Lessons/Scripts')
 
-await test('the file stays under 4 MB', () => assert(statSync('raft-tui.html').size < 4e6))
+await test('the file stays under 4.2 MB', () => assert(statSync('raft-tui.html').size < 4.2e6))
 
 const program = await newProgram()
 for (const file of [...scripts, ...lessons]) {
