@@ -130,10 +130,10 @@ package final class Server: Sendable {
     /// Starts the node from its disk, and waits until it runs or has failed to start. A failure is reported as
     /// ``ServerReport/failed(_:)``.
     ///
-    /// - Returns: Whether it runs.
+    /// - Returns: Whether it has started. A fault that came over HTTP may have stopped it since.
     package func start() -> Bool {
         try? host.order { $0.handle(.intervention(.start)) }.wait()
-        return (try? host.submit { $0.replica.isRunning }.wait()) ?? false
+        return (try? host.submit { $0.replica.runCount > 0 }.wait()) ?? false
     }
 
     /// Transfers the leadership if this node has it (thesis §3.10), and lets open calls finish. Takes at most 2 s.
