@@ -56,13 +56,17 @@ package enum Catalogue {
     /// The first words of conditions.
     static let conditionNames = ConditionName.allCases.map { $0.rawValue }
 
+    private static let entriesByName = Dictionary(grouping: (commands + [prompt, scripts]).flatMap { $0.entries }) {
+        $0.names.first
+    }
+
     /// Returns the help of the command with which `line` begins; `nil` if there is no such command.
     package static func entry(for line: String) -> HelpEntry? {
         // With arguments, `store` means `set`.
         let words = line.split(separator: " ")
         let word = String(words.first ?? "").lowercased()
         let name = line == "store" ? line : Vocabulary.spelling(of: word) ?? Vocabulary.name(of: word)
-        let entries = (commands + [prompt, scripts]).flatMap { $0.entries }.filter { $0.names.first == name }
+        let entries = entriesByName[name] ?? []
         // Most options have an entry of their own.
         let start = words.prefix(2).joined(separator: " ") + " "
         return entries.first { $0.form.hasPrefix(start) } ?? entries.first
