@@ -59,7 +59,7 @@ class DiagramView {
       ...labelsAt(faults, row / 2)))
     const name = (words, y) => Object.assign(htmlOf('b', '', words), { style: `top: ${y}px` })
     this.#names.replaceChildren(...clients.map((client, index) => name(client.name, clientY(index))), ...lanes.map(lane => name(lane.alias ? `${lane.name} ${lane.alias}` : lane.name, ys.get(lane.name))))
-    this.#names.style.minWidth = `${2.2 + .6 * Math.max(clients.length ? 1 : -2, ...lanes.map(({ alias }) => alias?.length ?? -2))}em`
+    this.#names.style.minWidth = `${2.2 + .6 * Math.max(clients.length ? 3 : -2, ...lanes.map(({ alias }) => alias?.length ?? -2))}em`
     if (follows) plot.scrollLeft = plot.scrollWidth
     this.#follows = follows
   }
