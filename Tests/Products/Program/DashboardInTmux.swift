@@ -36,7 +36,7 @@ struct DashboardInTmux {
         try tmux.type(":set x 5\n", until: "set x 5: ok")
         try tmux.type(":speed 1/3\n", until: "LIVE 1/3")
         try tmux.type(":speed auto\n", until: "slow motion")
-        try tmux.type(":save ~/a.raft\n", until: "saved")
+        try tmux.type(":save ~/a.raft\n", until: "Saved")
         let saved = try Program.command(["cat", "\(tmux.homePath)/a.raft"]).output
         #expect(
             saved.contains("option stay-candidate on\noption back-by-one on\n") && !saved.contains("speed"), "\(saved)")
@@ -210,7 +210,7 @@ struct DashboardInTmux {
         try tmux.wait(for: "›History")
         try tmux.type("m", until: "selects text")
         #expect(try !tmux.reportsMouse)
-        try tmux.type("m", until: "mouse: click selects")
+        try tmux.type("m", until: "Mouse: click selects")
         #expect(try tmux.reportsMouse)
         try tmux.type("q")
         try tmux.waitForPrompt()
@@ -224,10 +224,10 @@ struct DashboardInTmux {
         _ = try start(tmux, "--nodes 3")
         try tmux.type(":say \"漢字, and n1 → n2\"\n", until: "» 漢字")
         try tmux.type(" /漢字\n")
-        try tmux.type("y", until: "copied: »")
+        try tmux.type("y", until: "Copied: »")
         #expect(try tmux.clipboard == "» 漢字, and n1 → n2")
         try tmux.type("o", until: "prevote")
-        try tmux.type("y", until: "copied: prevote")
+        try tmux.type("y", until: "Copied: prevote")
         #expect(try tmux.clipboard.hasPrefix("prevote            on"))
     }
 
@@ -244,9 +244,9 @@ struct DashboardInTmux {
         _ = try start(tmux, "--nodes 3 --theme light")
         #expect(try hasColors())
         #expect(try tmux.colouredScreen.contains("38;5;246m"), "the light theme's grey")
-        try tmux.type("TT", until: "colours: mono")
+        try tmux.type("TT", until: "Colours: mono")
         #expect(try !hasColors())
-        try tmux.type("T", until: "colours: dark")
+        try tmux.type("T", until: "Colours: dark")
         #expect(try tmux.colouredScreen.contains("38;5;242m"))
     }
 
@@ -281,8 +281,8 @@ struct DashboardInTmux {
         let tmux = try Tmux()
         let (cast, script) = (tmux.homePath + "/demo.cast", tmux.homePath + "/demo.raft")
         _ = try start(tmux, "--nodes 3 --speed 1 --record \(cast)")
-        try tmux.wait(for: "recording to")
-        try tmux.type(":record \(cast)\n", until: "recording to")
+        try tmux.wait(for: "Recording to")
+        try tmux.type(":record \(cast)\n", until: "Recording to")
         try tmux.type(":set x 1\n", until: "set x 1: ok")
         try tmux.resize(columns: 90, rows: 30)
         try tmux.wait("the new size") { $0.split(separator: "\n").contains { $0.count > 85 } }
@@ -305,8 +305,8 @@ struct DashboardInTmux {
         let tmux = try Tmux(columns: 200, rows: 30)
         try tmux.shell("mkfifo \(tmux.homePath)/pipe")
         _ = try start(tmux, "--nodes 3 --speed 1")
-        try tmux.type(":record ~/one.cast\n", until: "recording to \(tmux.homePath)/one.cast")
-        try tmux.type(":record ~/two.cast\n", until: "Saved to \(tmux.homePath)/one.cast; ")
+        try tmux.type(":record ~/one.cast\n", until: "Recording to \(tmux.homePath)/one.cast")
+        try tmux.type(":record ~/two.cast\n", until: "saved to \(tmux.homePath)/one.cast; ")
         for command in ["record", "save", "screenshot"] {
             try tmux.type(":\(command) ~/pipe\n", until: "/pipe is not")
             try tmux.type(":set x \(command)\n", until: "set x \(command): ok")

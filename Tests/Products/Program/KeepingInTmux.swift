@@ -143,8 +143,8 @@ struct KeepingInTmux {
         let process = try tmux.process()
         let count = try FileManager.default.contentsOfDirectory(atPath: "/proc/\(process)/fd").count
         try #require(Program.command(["prlimit", "--pid", "\(process)", "--nofile=\(count)"]).status == 0)
-        try tmux.type("rr", until: "too many files are open for more nodes")
-        try tmux.type("A", until: "too many files are open for a server")
+        try tmux.type("rr", until: "Too many files are open for more nodes")
+        try tmux.type("A", until: "Too many files are open for a server")
         try tmux.press("C-c", until: "To continue where you were")
     }
 
@@ -227,7 +227,7 @@ struct KeepingInTmux {
     @Test("a reset that lacks open files is refused, and the cluster continues")
     func fewFiles() throws {
         try startAndWrite("kept", "", after: "ulimit -n 128;")
-        try tmux.type("rr", until: "only 128 open files are allowed")
+        try tmux.type("rr", until: "Only 128 open files are allowed")
         try expectValue("kept")
     }
 }

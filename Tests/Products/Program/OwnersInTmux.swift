@@ -61,7 +61,7 @@ struct OwnersInTmux {
         try tmux.press("C-c", until: "To continue where you were")
         try resume()
         try tmux.type(">speed 1\n")
-        try tmux.type("load off\n", until: "There is no load")
+        try tmux.type("load off\n", until: "there is no load")
         try tmux.type("undo\n", until: "reverts loss 1-2 1%")
         try tmux.type("undo\n", until: "There is no fault to undo")
         try tmux.type("status\n", until: "running: n1,n2,n3,n4,n5")

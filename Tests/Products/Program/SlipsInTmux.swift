@@ -50,7 +50,7 @@ struct SlipsInTmux {
         try tmux.type(">set half", until: "> set half")
         try tmux.press("C-c", until: "Shift-Left: back")
         try tmux.press("C-c", until: "q quit")
-        try tmux.type("T", until: "colours: light")
+        try tmux.type("T", until: "Colours: light")
         try tmux.press("C-c", until: "To continue where you were")
     }
 
@@ -255,7 +255,7 @@ struct SlipsInTmux {
         try tmux.type(":loss 1-2 1%\n:loss 1-3 1%\n:kill 5\n", until: "n5 down")
         try tmux.type("q", until: "To continue where you were")
         try tmux.shell("clear; \(Program.path) --resume", until: "Your cluster is back")
-        try tmux.type(":save ~/resumed.raft\n", until: "saved")
+        try tmux.type(":save ~/resumed.raft\n", until: "Saved")
         try tmux.type("q", until: "To continue where you were")
         try tmux.shell("clear; grep ^loss ~/resumed.raft", until: "loss 1-3 1%")
     }

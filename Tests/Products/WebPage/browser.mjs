@@ -106,7 +106,7 @@ await on(laptop, '', 'a mouse alone begins, writes, kills, revives, partitions, 
   }
   await tab.until("controls.ruler.place === 0 && !document.querySelector('.box')")
   await tab.tapButton('Now')
-  for (const [view, pattern] of [['Diagram', /★ leads term/], ['One node', /believes that|knows of no/], ['Checks', /§5/], ['Details', /term +log commit/]]) {
+  for (const [view, pattern] of [['Diagram', /★ LEADER t\d/], ['One node', /believes that|knows of no/], ['Checks', /§5/], ['Details', /term +log commit/]]) {
     await tab.tapButton(view)
     await tab.sees(pattern)
   }

@@ -106,9 +106,9 @@ struct PaneTests {
         for key in [Key.tab, .home, .end] { session.press(key) }
         #expect(session.screen.contains("k30←v30") && !session.screen.contains("Right forward"), "\(session.screen)")
         for key in [Key.tab, .character("+"), .end] { session.press(key) }
-        #expect(session.screen.contains(" k9 "), "\(session.screen)")
+        #expect(session.screen.contains("›k9 "), "\(session.screen)")
         session.press(.home)
-        #expect(!session.screen.contains(" k9 "))
+        #expect(!session.screen.contains("k9 "))
         #expect(session.model.moment.isPast && session.model.run.now == moment)
     }
 

@@ -65,6 +65,8 @@ extension FactChecker {
             report(["a link was cut or healed without its sentence"], in: session)
         }
         let steps = kinds.compactMap { if case .stepped(let step) = $0 { step.to ?? step.from } else { nil } }
-        if steps.count == 1, news.isEmpty { report(["a step has no sentence"], in: session) }
+        // Under traffic, a notice tells of a step.
+        let isTold = !news.isEmpty || moment.run.hasTraffic && moment.run.notice.text.contains("the clock advances")
+        if steps.count == 1, !isTold { report(["a step has no sentence"], in: session) }
     }
 }
