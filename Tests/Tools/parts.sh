@@ -58,19 +58,22 @@ long+=(
     "${swift_tests[@]}"
     "nodes=Tests/Integrations/ProgramCluster/EndToEnd/run.sh $binary"
     --after 'processes values nodes'
-    "etcd=Tests/Integrations/EtcdCluster/EndToEnd/all.sh $binary \$(command -v etcd) $later_etcd"
-    'then' "long=Tests/Tools/processes.py --jobs 1 --filter '$solitary' -- $tests"
     "go=nice -n 10 Tests/Integrations/GoLab/EndToEnd/run.sh $binary"
     "exams=nice -n 5 Tests/Integrations/ProgramCluster/EndToEnd/run.sh $binary exams"
+    "etcd=Tests/Integrations/EtcdCluster/EndToEnd/all.sh $binary \$(command -v etcd) $later_etcd"
+    'then' "long=Tests/Tools/processes.py --jobs 1 --filter '$solitary' -- $tests"
 )
 web=Tests/Products/WebPage
 page=(
     "page=nice -n 10 node $web/program.mjs $binary"
     "browser=node $web/browser.mjs $binary && node $web/audience.mjs $binary"
+)
+# In test-more, these follow `long`, which ends minutes before `browser`.
+phones=(
     'then' "phones=node $web/phones.mjs $binary"
     'then' "hosts=node $web/hosts.mjs $binary && xvfb-run -a -s -noreset node $web/webkit.mjs"
 )
-if [ -n "${THOROUGH:-}" ]; then page+=('then' "lecture=node $web/lecture.mjs $binary 80 24 20"); fi
+if [ -n "${THOROUGH:-}" ]; then phones+=('then' "lecture=node $web/lecture.mjs $binary 80 24 20"); fi
 
 case $1 in
 test)
@@ -98,14 +101,14 @@ check)
     ;;
 test-more)
     export RAFT_TUI_ALL_TESTS=1
-    parts=("${long[@]}" "${page[@]}")
+    parts=("${long[@]}" "${phones[@]}" "${page[@]}")
     ;;
 test-long)
     export RAFT_TUI_ALL_TESTS=1
     parts=("${long[@]}")
     ;;
 test-mac) parts=("$mac") ;;
-test-page) parts=("${page[@]}") ;;
+test-page) parts=("${page[@]}" "${phones[@]}") ;;
 goldens)
     export RAFT_TUI_ALL_TESTS=1 UPDATE_GOLDENS=1
     parts=("screens=$tests --filter 'DashboardTests|DocumentationTests'" "$logs")
