@@ -144,7 +144,7 @@ struct KeepingInTmux {
         let count = try FileManager.default.contentsOfDirectory(atPath: "/proc/\(process)/fd").count
         try #require(Program.command(["prlimit", "--pid", "\(process)", "--nofile=\(count)"]).status == 0)
         try tmux.type("rr", until: "Too many files are open for more nodes")
-        try tmux.type("A", until: "Too many files are open for a server")
+        try tmux.type("A", until: "too many files are open for a server")
         try tmux.press("C-c", until: "To continue where you were")
     }
 
