@@ -64,10 +64,8 @@ long+=(
     'then' "long=Tests/Tools/processes.py --jobs 1 --filter '$solitary' -- $tests"
 )
 web=Tests/Products/WebPage
-page=(
-    "page=nice -n 10 node $web/program.mjs $binary"
-    "browser=node $web/browser.mjs $binary && node $web/audience.mjs $binary"
-)
+page="page=nice -n 10 node $web/program.mjs $binary"
+browser="browser=node $web/browser.mjs $binary && node $web/audience.mjs $binary"
 # In test-more, these follow `long`, which ends minutes before `browser`.
 phones=(
     'then' "phones=node $web/phones.mjs $binary"
@@ -101,14 +99,14 @@ check)
     ;;
 test-more)
     export RAFT_TUI_ALL_TESTS=1
-    parts=("${long[@]}" "${phones[@]}" "${page[@]}")
+    parts=("$page" "${long[@]}" "${phones[@]}" "$browser")
     ;;
 test-long)
     export RAFT_TUI_ALL_TESTS=1
     parts=("${long[@]}")
     ;;
 test-mac) parts=("$mac") ;;
-test-page) parts=("${page[@]}" "${phones[@]}") ;;
+test-page) parts=("$page" "$browser" "${phones[@]}") ;;
 goldens)
     export RAFT_TUI_ALL_TESTS=1 UPDATE_GOLDENS=1
     parts=("screens=$tests --filter 'DashboardTests|DocumentationTests'" "$logs")
