@@ -31,6 +31,13 @@ type_line() {
     tmux send-keys -t "$session" : && tmux send-keys -t "$session" -l "$1" && tmux send-keys -t "$session" Enter
 }
 
+shoot() { # NAME
+    # The dashboard would keep the old picture beside the new one.
+    rm -f "assets/$1.svg"
+    type_line "screenshot $PWD/assets/$1.svg"
+    wait_for 'screenshot saved to'
+}
+
 # The animation: a write, the leader's death and return, and a partition.
 recording=$(mktemp)
 open_dashboard 80 24
@@ -65,8 +72,7 @@ for line in 'kill 5' 'kill leader' 'kill leader' 'revive 5'; do
     sleep 3.5
 done
 sleep 2
-type_line "screenshot $PWD/assets/clients.svg"
-wait_for 'Screenshot saved to'
+shoot clients
 
 # The panes with long logs, several keys, and a node that is behind.
 open_dashboard 120 40 --speed 1
@@ -79,8 +85,7 @@ for value in $(seq 56); do
     54) type_line 'isolate 3' && sleep 1.5 ;;
     esac
 done
-type_line "screenshot $PWD/assets/panes.svg"
-wait_for 'Screenshot saved to'
+shoot panes
 
 # Why there is a leader: back to the command that killed the one before.
 open_dashboard 120 40 --seed 4 --speed 1
@@ -89,9 +94,7 @@ wait_for 'won term [2-9]'
 sleep 1
 tmux send-keys -t "$session" e
 wait_for 'because'
-tmux send-keys -t "$session" :
-tmux send-keys -t "$session" -l "screenshot $PWD/assets/why.svg" && tmux send-keys -t "$session" Enter
-wait_for 'Screenshot saved to'
+shoot why
 
 present() { # COLUMNS ROWS SENTENCE [OPTION...]
     local columns=$1 rows=$2 sentence=$3
@@ -104,18 +107,15 @@ present() { # COLUMNS ROWS SENTENCE [OPTION...]
 # A question of a lesson, before its answer: Figure 8 of the paper.
 present 100 30 'Does n1 commit the entry' figure-8 --step 5
 tmux send-keys -t "$session" 1
-type_line "screenshot $PWD/assets/lesson.svg"
-wait_for 'Screenshot saved to'
+shoot lesson
 
 # A lesson on a projector: two leaders, and the clients of both.
 present 80 24 'x = owl is committed' minority --step 4
-type_line "screenshot $PWD/assets/projector.svg"
-wait_for 'Screenshot saved to'
+shoot projector
 
 # The time diagram of a stale read.
 present 120 30 'a stale read\.' stale-read --step 4
-type_line "screenshot $PWD/assets/time.svg"
-wait_for 'Screenshot saved to'
+shoot time
 
 # Three members of real etcd: the first leader is down, and the second sends a new entry to the member that is left.
 tmux kill-session -t "$session"
@@ -131,5 +131,4 @@ type_line 'set x 1'
 wait_for 'x←1'
 type_line 'freeze'
 wait_for FROZEN
-type_line "screenshot $PWD/assets/etcd.svg"
-wait_for 'Screenshot saved to'
+shoot etcd
