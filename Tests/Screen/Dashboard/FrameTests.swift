@@ -1,5 +1,6 @@
 import Canvas
 import Effort
+import Picture
 import ScreenSupport
 import Testing
 
@@ -22,6 +23,16 @@ struct FrameTests {
         #expect(screen.keyBar.hasSuffix("Esc close\n"))
         for other in ["D", "V", "C", "O"] { #expect(screen.keyBar.contains(" \(other) ") == (other != key)) }
         #expect(stage.type("q") == [] && stage.screen == before)
+    }
+
+    @Test("a view takes the place of History, which returns with its lines")
+    mutating func history() {
+        let before = screen.pane(.history)
+        #expect(before.contains("History") && !before.contains("★ LEADER"), "\(before)")
+        stage.type("D")
+        #expect(!screen.pane(.history).contains("History"))
+        stage.press(.escape)
+        #expect(screen.pane(.history) == before)
     }
 
     @Test("in the past, Esc closes a view, and the status bar names End")
@@ -55,10 +66,12 @@ struct FrameTests {
     }
 
     @Test("checks that don't fit keep their outcome, and say how many are left out")
-    mutating func lowChecks() {
+    mutating func lowChecks() throws {
         stage.resize(rows: 12, columns: 40)
         stage.type("C")
         #expect(screen.frame.contains("a taller window."), "\(screen.frame)")
+        let words = screen.frame.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        #expect(words.hasSuffix(try #require(stage.model.run.shownChecks).outcome), "\(screen.frame)")
     }
 
     @Test("the prompt's hint has the form of the option that is being set")

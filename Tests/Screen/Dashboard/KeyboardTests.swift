@@ -70,6 +70,7 @@ struct KeyboardTests {
         var typist = Typist()
         typist.type(keys)
         #expect(!typist.stage.model.screen.keyBar.contains("Enter: run"))
+        #expect(typist.stage.model.screen.typedLine == nil)
     }
 
     @Test("no name of a command acts as keys, apart from quit", .long)

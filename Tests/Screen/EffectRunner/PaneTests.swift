@@ -1,12 +1,12 @@
 import Canvas
 import EffectRunner
 import Effort
-import ScreenSupport
 import Moment
 import Painter
 import Picture
 import RaftCore
 import RaftEvents
+import ScreenSupport
 import Testing
 import Views
 
@@ -104,9 +104,11 @@ struct PaneTests {
         session.type("(")
         let moment = session.model.run.now
         for key in [Key.tab, .home, .end] { session.press(key) }
-        #expect(session.screen.contains("k30←v30") && !session.screen.contains("Right forward"), "\(session.screen)")
+        #expect(
+            session.model.screen.pane(.logs).contains("k30←v30") && !session.screen.contains("Right forward"),
+            "\(session.screen)")
         for key in [Key.tab, .character("+"), .end] { session.press(key) }
-        #expect(session.screen.contains("›k9 "), "\(session.screen)")
+        #expect(session.model.screen.pane(.store).contains("›k9 "), "\(session.screen)")
         session.press(.home)
         #expect(!session.screen.contains("k9 "))
         #expect(session.model.moment.isPast && session.model.run.now == moment)
