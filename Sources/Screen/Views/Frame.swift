@@ -65,6 +65,9 @@ package struct Frame: View {
     /// The number of lines that fit.
     package var height: Int { max(1, inside.size.rows - headerRows - footnote.count) }
 
+    /// Returns the number of lines that fit into a frame around the whole body.
+    package static func height(at moment: Moment) -> Int { Frame(moment, title: "").height }
+
     private var firstRow: Int { inside.row + headerRows }
 
     /// The indices of the lines in sight.

@@ -18,6 +18,9 @@ extension Console {
         }
     }
 
+    /// True if the variable `NO_COLOR` has a value.
+    package static var wantsNoColor: Bool { getenv("NO_COLOR").map { $0.pointee != 0 } ?? false }
+
     /// The width of the terminal; `nil` if the output goes elsewhere.
     private static var columns: Int? {
         guard isatty(STDOUT_FILENO) == 1 else { return nil }
@@ -50,8 +53,7 @@ extension Console {
     }
 
     private static func print(_ lines: [String], isFailure: Bool) {
-        let hasColours = getenv("NO_COLOR").map { $0.pointee == 0 } ?? true
-        guard isFailure, hasColours else { return print(lines) }
+        guard isFailure, !wantsNoColor else { return print(lines) }
         for line in lines { puts("\u{1b}[31m\(Glyph.line(line))\u{1b}[0m") }
     }
 }

@@ -53,7 +53,7 @@ struct RecipeTests {
             return Scene(prepare: keys("\nn", after: "lesson task two-down")) { $0.model.moment.latestHint != nil }
         case .checks:
             return Scene(prepare: keys("=", after: "rule majorityCommits off")) {
-                $0.model.moment.lens?.isChecks == true
+                if case .checks? = $0.model.moment.lens { true } else { false }
             }
         case .futures: return Scene(prepare: keys("n", after: "futures 1 1 1")) { $0.model.moment.lens == .futures }
         case .audience: return Scene(prepare: keys("", after: "presenter 1234")) { $0.requestCount > 0 }

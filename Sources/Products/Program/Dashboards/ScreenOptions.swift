@@ -1,9 +1,9 @@
 import ArgumentParser
 import Canvas
 import Moment
-import Platform
 import ProgramCluster
 import Session
+import Shell
 import TraceFiles
 
 /// The options of all commands that open the dashboard.
@@ -40,13 +40,12 @@ struct ScreenOptions: ParsableArguments {
         options.isASCII = ascii
         options.recordingPath = record
         options.tracePath = trace?.path
-        options.display.chosenTheme = theme ?? (Self.wantsNoColor ? .mono : nil)
+        options.display.chosenTheme = theme ?? (Console.wantsNoColor ? .mono : nil)
         options.display.showsDetails = details
         return options
     }
 
     /// Whether the environment turns colours off (no-color.org).
-    private static var wantsNoColor: Bool { getenv("NO_COLOR").map { $0.pointee != 0 } ?? false }
 }
 
 /// The option of all commands that can write a trace of their cluster.

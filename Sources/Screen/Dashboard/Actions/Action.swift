@@ -22,7 +22,7 @@ struct Action: Sendable {
 
     /// The name by which surfaces and buttons refer to the action.
     let id: ActionID
-    /// The word that tells several actions with this ID apart.
+    /// Distinguishes actions that share an ID, such as the digits that select nodes.
     let argument: String
     let keys: [Key]
     /// The key as buttons name it; empty if there is none.

@@ -90,17 +90,14 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         let ofTypedLogs: [ActionID] = moment.presentation?.typed == nil ? [] : [.futures, .showHistory]
         return [.answer, .next, .back, .revive] + ofTypedLogs + [
             .console, .write, .kill, .partition, .heal, .traffic, .cut, .lessons, .mode, .freeze, .earlier, .later,
-            .first,
-            moment.isPast ? .leave : .now, .earlierSentence, .chaos, .picture, .diagram, .slower, .faster, .resize,
-            .nodeView,
-            .checks, .reset, .filter, .undo, .command,
+            .first, moment.isPast ? .leave : .now, .earlierSentence, .chaos, .picture, .diagram, .slower, .faster,
+            .resize, .nodeView, .checks, .reset, .filter, .undo, .command,
         ]
     }
 
     private static let pastBar: [ActionID] = [.killLeader, .kill, .earlier, .later, .message, .earlierSentence]
     private static let taskMoves: [ActionID] = [
-        .hint, .undo, .elect, .write, .kill, .revive, .readHere, .wipe, .partition, .heal, .isolate,
-        .freeze,
+        .hint, .undo, .elect, .write, .kill, .revive, .readHere, .wipe, .partition, .heal, .isolate, .freeze,
     ]
     private static let taskRest: [ActionID] = [.writeHere, .explain, .console, .lessons, .earlier, .later, .leave]
 
@@ -113,8 +110,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     /// None of these labels reveals a fault, which a node's own view must hide.
     private static let viewBar: [ActionID] = [
         .answer, .next, .back, .showHistory, .earlier, .later, .freeze, .diagram, .nodeView, .checks, .futures, .now,
-        .write,
-        .console, .slower, .faster,
+        .write, .console, .slower, .faster,
     ]
 
     /// The keys that a lecture needs. The README teaches the same ones.
@@ -136,8 +132,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
             if moment.isOpenPast { ids += [.killLeader, .message] }
         } else if moment.activity.isTask {
             ids += [
-                .hint, .nextNode, .elect, .write, .writeHere, .readHere, .console, .kill, .partition,
-                .heal, .freeze,
+                .hint, .nextNode, .elect, .write, .writeHere, .readHere, .console, .kill, .partition, .heal, .freeze,
                 .undo, .reset,
             ]
             ifRoom = [.solution]

@@ -63,7 +63,7 @@ final class ActionList: Overlay {
 
     private static let title = "Help: what you can do now"
 
-    private func sheet(at moment: Moment) -> HelpSheet { HelpSheet(moment, height: Frame(moment, title: "").height) }
+    private func sheet(at moment: Moment) -> HelpSheet { HelpSheet(moment, height: Frame.height(at: moment)) }
 
     /// Returns the frame, whose lines are the sheet's rows. With the last key, the signs after it come into sight.
     private func frame(of sheet: HelpSheet, at moment: Moment) -> Frame {

@@ -27,7 +27,7 @@ final class HelpOverlay: Overlay {
     var traits: OverlayTraits { OverlayTraits(covers: .body, field: ("help: ", "a word in the help", filter)) }
 
     func actions(at moment: Moment) -> [Action] {
-        let page = Frame(moment, title: "").height
+        let page = Frame.height(at: moment)
         return [
             Action(.close, also: ["Enter"]) { $0.overlays.pop() }.closing(),
             Action(.up) { self.move(by: -1, in: &$0) },

@@ -66,7 +66,7 @@ final class LessonList: Overlay {
         let parts = parts(at: moment)
         let cursor = ListCursor(chosen, of: parts.count)
         let part = chosenPart(at: moment)
-        let page = Frame(moment, title: "").height - 1
+        let page = Frame.height(at: moment) - 1
         let common = [
             choice(.up, cursor.moved(by: -1, wraps: true)),
             choice(.down, cursor.moved(by: 1, wraps: true)).label(.bar, text: "choose"),

@@ -49,7 +49,9 @@ final class PageOverlay: Overlay {
         let showsNodes = header == nil && !moment.size.isUpright && moment.lens?.hidesCluster != true
         if showsNodes, free > moment.clusterState.nodes.count { _ = area.takeTop(free) }
         var frame = Frame(moment, title: page.title(at: moment), in: area)
-        (frame.lines, frame.chosen, frame.footnote) = (lines, layout.cursor.index, footnote)
+        frame.lines = lines
+        frame.chosen = layout.cursor.index
+        frame.footnote = footnote
         frame.headerRows = header?.size.rows ?? 0
         frame.lack = "Nothing to show yet."
         return frame

@@ -21,7 +21,7 @@ final class QuestionList: Overlay {
     }
 
     func actions(at moment: Moment) -> [Action] {
-        let page = Frame(moment, title: "").height - 1
+        let page = Frame.height(at: moment) - 1
         return [
             Action(.close) { $0.overlays.pop() }.closing(),
             Action(.up) { self.scroll(by: -1, in: &$0) },

@@ -63,8 +63,10 @@ final class ReportList: Overlay {
             lines += wrapped(suggestion.text, .plain.bold, of: index)
             lines += suggestion.reasons.flatMap { wrapped($0, indent: "  ", .plain, of: index) }
         }
+        frame.lines = lines
+        frame.chosen = chosen
         // The summary stays in sight as long as possible.
-        (frame.lines, frame.chosen, frame.scrolling) = (lines, chosen, .late)
+        frame.scrolling = .late
         return frame
     }
 

@@ -129,7 +129,9 @@ extension Notice {
     /// The text with a capital, unless it begins with something to type: a key, a node, a command or a file's name.
     fileprivate var sentence: String {
         let word = String(text.prefix { !" :,".contains($0) })
-        let isWord = word.allSatisfy { $0.isASCII && $0.isLowercase } && (word.count > 1 || word == "a")
-        return isWord && Catalogue.entry(for: word) == nil ? text.asTitle : text
+        let hasOnlyLetters = word.allSatisfy { $0.isASCII && $0.isLowercase }
+        let isKey = word.count <= 1 && word != "a"
+        guard hasOnlyLetters, !isKey else { return text }
+        return Catalogue.entry(for: word) == nil ? text.asTitle : text
     }
 }

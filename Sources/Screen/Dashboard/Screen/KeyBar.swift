@@ -114,6 +114,7 @@ extension Moment {
     fileprivate var showsNodeBar: Bool {
         let hasOwnKeys = activity.isTrace || activity.isTask
         let isInCluster = KeyScope.at(self) === KeyScope.cluster
-        return run.showsNodeActions && isInCluster && pastRefusal == nil && !hasOwnKeys
+        let nodeKeysWork = pastRefusal == nil && !hasOwnKeys
+        return run.showsNodeActions && isInCluster && nodeKeysWork
     }
 }

@@ -76,7 +76,7 @@ package enum ActionID: String, Sendable, CaseIterable {
     case discardLine = "discard-line"
     case goOn = "go-on"
 
-    // The items of an overlay, which an argument tells apart
+    // The items of an overlay. They share an ID, and differ in their argument.
     case link, move, size, suggestion, complete, legend
 }
 

@@ -7,7 +7,7 @@ package struct Button: Hashable, Sendable {
     package var effect: String
     /// The action that a click triggers; `nil` if it triggers none.
     package var action: ActionID?
-    /// The word that tells several actions with that ID apart, such as a node's number.
+    /// The argument of that action, such as a node's number.
     package var argument: String = ""
     /// The command that a click carries out instead. Unlike a toggle, it still means the same when the cluster has changed.
     package let command: Command?

@@ -146,8 +146,6 @@ package struct KeyListPosition: Sendable {
 }
 
 extension Lens {
-    package var isChecks: Bool { if case .checks = self { true } else { false } }
-
     /// True for a node's own view, beside which nothing may show what the node can't know.
     package var hidesCluster: Bool { if case .view = self { true } else { false } }
 }

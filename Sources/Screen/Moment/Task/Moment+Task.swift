@@ -43,7 +43,13 @@ extension Moment {
     }
 
     private var wayToUndo: String {
-        display.hasButtons ? "Tap Undo" : hasConsole ? "Enter undo" : "Press \(ActionID.undo.key)"
+        if display.hasButtons { return "Tap Undo" }
+        return hasConsole ? "Enter undo" : "Press \(ActionID.undo.key)"
+    }
+
+    private var wayToEnterLine: String {
+        if hasConsole { return "Enter" }
+        return display.hasButtons ? "Add the line" : "Press \(ActionID.command.key) and enter"
     }
 
     private var directionsBack: String {
@@ -105,11 +111,7 @@ extension Moment {
 
     private func directions(for move: Command) -> String {
         let inputs = hasConsole ? [] : inputs(for: move)
-        guard !inputs.isEmpty else {
-            let place =
-                hasConsole ? "Enter" : display.hasButtons ? "Add the line" : "Press \(ActionID.command.key) and enter"
-            return "\(place) \(move)."
-        }
+        guard !inputs.isEmpty else { return "\(wayToEnterLine) \(move)." }
         let names = inputs.map { display.hasButtons ? $0.button : $0.key }
         return (display.hasButtons ? "Tap " : "Press ") + names.joined(separator: ", then ") + "."
     }

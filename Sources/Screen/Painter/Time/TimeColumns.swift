@@ -120,7 +120,8 @@ package struct TimeColumns {
         let apart = round.answers.filter { answer in
             !round.endedAnswers.contains { $0.start == answer.start && !$0.isLost }
         }
-        let stroke = start + room + (room > 0 ? 1 : 0) + (apart.isEmpty ? 0 : 1)
+        let afterLabels = room > 0 ? start + room + 1 : start
+        let stroke = apart.isEmpty ? afterLabels : afterLabels + 1
         for answer in round.answers { columns[answer.start.index] = stroke }
         for answer in apart { columns[answer.start.index] = stroke - 1 }
         for answer in round.endedAnswers {

@@ -182,7 +182,7 @@ package struct TimePainter {
         // A phase whose label has left the screen keeps a mark beside the name.
         for lane in diagram.lanes {
             guard let row = rows.rows[.node(lane.node)],
-                let (phase, column) = columns.phases(of: lane).last(where: { $0.column <= offset }), column <= offset
+                let phase = columns.phases(of: lane).last(where: { $0.column <= offset })?.phase
             else { continue }
             let mark =
                 (phase.words + phase.words.map { $0.filter { $0 != " " } }).fitting(4)

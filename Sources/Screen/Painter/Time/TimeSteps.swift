@@ -5,8 +5,8 @@ import RaftCore
 ///
 /// A request that goes to several nodes is one stroke, and their answers are another. A message stays in its round only
 /// while that keeps the order on its receiver's lane. Otherwise it ends in a later step, as a late one does. A request keeps
-/// its place among everything on that lane but answers. An answer keeps its place among the other answers, and also among
-/// what its receiver does, unless a majority has said yes before it.
+/// its order with everything on that lane but answers. An answer keeps its order with the other answers. It also keeps its
+/// order with the receiver's actions, unless the receiver already had a majority.
 struct TimeSteps {
     typealias Arrow = TimeDiagram.Arrow
 

@@ -52,7 +52,8 @@ struct TimeStrokes {
             mark(corner, .left, of: arrow)
         }
         connect(corner, toRow: last, of: arrow)
-        let head = arrow.isLost ? "×" : (step > 0 ? Direction.down : .up).head(of: arrow)
+        let direction: Direction = step > 0 ? .down : .up
+        let head = arrow.isLost ? "×" : direction.head(of: arrow)
         signs.append((head, Place(row: last, column: to.column), arrow.isLost ? .fault : arrow.style))
     }
 

@@ -14,7 +14,7 @@ package struct MessagePages: View {
     /// Returns a message's name and its first fields, for a browser's menu; `nil` if it is no longer kept.
     package func excerpt(of number: UInt64) -> (title: String, lines: [String], message: RecordedMessage)? {
         guard let index = timeline.lastIndex(where: { $0.isSending(of: number) }),
-            case .sent(let sent) = timeline[index].kind
+            let sent = sending(at: index)
         else { return nil }
         let message = sent.message
         let place = clusterState.inFlight[number].map { arrival(of: $0) } ?? "no longer in flight"
@@ -42,9 +42,9 @@ package struct MessagePages: View {
     }
 
     func lines(of number: UInt64, sentAt index: Int?, columns: Int) -> [Page.Line] {
-        guard let index, timeline.indices.contains(index),
-            case .sent(let sent) = timeline[index].kind
-        else { return [Page.Line("this message is no longer kept", .faint)] }
+        guard let index, let sent = sending(at: index) else {
+            return [Page.Line("this message is no longer kept", .faint)]
+        }
         guard index <= moment.run.past?.index ?? index else { return [Page.Line("not sent yet", .faint)] }
         let message = sent.message
         var lines = fields(of: message) + [.heading("More")]
@@ -72,10 +72,13 @@ package struct MessagePages: View {
 
     /// `AppendEntries n5 → n1`.
     func title(of number: UInt64, sentAt index: Int?) -> String {
-        guard let index, timeline.indices.contains(index), case .sent(let sent) = timeline[index].kind else {
-            return "Message #\(number)"
-        }
-        return sent.message.title
+        index.flatMap { sending(at: $0) }?.message.title ?? "Message #\(number)"
+    }
+
+    /// Returns the message that was sent at an index of the timeline; `nil` if it is no longer kept.
+    private func sending(at index: Int) -> MessageSent? {
+        guard timeline.indices.contains(index), case .sent(let sent) = timeline[index].kind else { return nil }
+        return sent
     }
 
     /// The most entries of a message that are listed.

@@ -73,11 +73,13 @@ package struct CallList: View {
         let request = ClientCommand(call.request, via: call.via.map { .node($0) }, isRetry: call.isRetry).description
         let result = operation.answer.map { $0.result == .unknown ? "no answer" : "\($0.result)" } ?? "waits"
         let isAtFault = isAtFault(operation)
+        let client = isAtFault ? "!" + call.client : call.client
+        let widths = (client: 8, request: moment.sizeClass == .narrow ? 14 : 26, result: 17, duration: 9)
         return [
-            (fitted((isAtFault ? "!" : "") + call.client, to: 8), isAtFault ? style(of: operation) : .faint),
-            (fitted(request, to: moment.sizeClass == .narrow ? 14 : 26), .plain),
-            (fitted(result, to: 17), style(of: operation).bold),
-            (fitted(((operation.answer?.at ?? now) - operation.at).inWords, to: 9), .faint),
+            (fitted(client, to: widths.client), isAtFault ? style(of: operation) : .faint),
+            (fitted(request, to: widths.request), .plain),
+            (fitted(result, to: widths.result), style(of: operation).bold),
+            (fitted(((operation.answer?.at ?? now) - operation.at).inWords, to: widths.duration), .faint),
         ]
     }
 

@@ -99,9 +99,13 @@ package struct PictureView: View {
     /// Draws the nodes in the rows above a page: as whole tiles, or as rows.
     package func drawNodes(in area: Rect, on canvas: inout Canvas) {
         var needs = moment.needs
-        (needs.content, needs.headline) = (.panes, .hidden)
-        (needs.hasHistory, needs.hasClients, needs.hasCounter) = (false, false, false)
-        (needs.hasConsole, needs.hasSecondKeyRow) = (false, false)
+        needs.content = .panes
+        needs.headline = .hidden
+        needs.hasHistory = false
+        needs.hasClients = false
+        needs.hasCounter = false
+        needs.hasConsole = false
+        needs.hasSecondKeyRow = false
         // The status bar, the timeline and the key bar aren't drawn.
         let layout = Layout(Size(rows: area.size.rows + 3, columns: area.size.columns), needs)
         var nodes = Canvas(layout.window)

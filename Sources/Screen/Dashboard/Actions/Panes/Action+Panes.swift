@@ -44,6 +44,11 @@ extension Moment {
         return !showsEvents && !isInPane
     }
 
+    /// The number of lines or entries in a page of a pane that isn't enlarged.
+    static let usualPageLength = 10
+
+    func pageLength(of pane: Pane) -> Int { BodyView(self).picture.pageLength(of: pane) ?? Moment.usualPageLength }
+
     /// Under traffic, the terminal's usual screen has the pane Clients.
     var keepsClients: Bool { run.hasTraffic && !display.hasButtons }
 }

@@ -28,9 +28,6 @@ extension KeyScope {
 }
 
 extension Model {
-    /// The number of lines or entries in a page of a pane that isn't enlarged.
-    static let usualPageLength = 10
-
     /// Chooses another line. A negative step leads to older ones.
     mutating func scrollHistory(by step: Int) {
         run.viewport.focus = .history
@@ -42,5 +39,5 @@ extension Model {
         run.viewport.chosenLine = line == history.lines.last ? nil : line
     }
 
-    mutating func scrollHistory(byPages step: Int) { scrollHistory(by: step * Model.usualPageLength) }
+    mutating func scrollHistory(byPages step: Int) { scrollHistory(by: step * Moment.usualPageLength) }
 }

@@ -44,6 +44,6 @@ extension Moment {
 
 extension Model {
     fileprivate mutating func scrollLogs(byPages step: Int) {
-        run.scrollLogs(by: step * (BodyView(moment).picture.pageLength(of: .logs) ?? Model.usualPageLength))
+        run.scrollLogs(by: step * moment.pageLength(of: .logs))
     }
 }

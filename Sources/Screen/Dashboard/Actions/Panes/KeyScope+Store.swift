@@ -45,7 +45,7 @@ extension Model {
     }
 
     fileprivate mutating func scrollStore(byPages step: Int) {
-        scrollStore(by: step * (BodyView(moment).picture.pageLength(of: .store) ?? Model.usualPageLength))
+        scrollStore(by: step * moment.pageLength(of: .store))
     }
 
     mutating func openChosenKey() {
