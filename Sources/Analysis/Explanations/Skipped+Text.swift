@@ -17,7 +17,7 @@ extension Rule {
         case .refuseEarlierTerm: "accepts a message of an earlier term"
         case .majorityElects: "leads without the votes of a majority"
         case .voteOncePerTerm: "votes for a second candidate in one term"
-        case .electionRestriction: "votes for a candidate whose log is behind its own"
+        case .electionRestriction: "votes for a candidate whose log is less up to date than its own"
         case .logMatching: "accepts entries although the one before them differs"
         case .truncateOnlyOnConflict: "removes entries that conflict with none"
         case .truncateWholeTail: "keeps the entries after a conflicting one"

@@ -129,6 +129,9 @@ package protocol RunningCluster: Cluster {
     /// - Throws: ``CommandError`` if the state at that moment isn't kept.
     func branch(at point: BranchPoint, given clusterState: ClusterState) throws(CommandError) -> any RunningCluster
 
+    /// The event that comes next; `nil` unless the events are recorded ones.
+    var nextEvent: Event? { get }
+
     /// True if the audience's phones are the nodes.
     var hasPhones: Bool { get }
 
@@ -155,6 +158,7 @@ extension RunningCluster {
     package func slowDown(by divisor: Int) {}
 
     package var past: (any ClusterPast)? { nil }
+    package var nextEvent: Event? { nil }
 
     package func branch(
         at point: BranchPoint, given clusterState: ClusterState

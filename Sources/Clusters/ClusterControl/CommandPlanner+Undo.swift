@@ -132,7 +132,7 @@ extension CommandPlanner {
 
     mutating func takeBack(_ names: Names) throws(CommandError) -> [Order] {
         if let index = latestStanding { return takeBack(at: index) }
-        guard let repair = chaosFault.repair else { throw CommandError("there is no fault to undo") }
+        guard let repair = chaosFault.repair else { throw CommandError("there is no fault that can be undone") }
         return try carryOut(repair, names)
     }
 

@@ -107,6 +107,8 @@ package final class Replay: RunningCluster {
     /// Does nothing: a replay holds no resources.
     package func close() {}
 
+    package var nextEvent: Event? { index < events.count ? events[index] : nil }
+
     /// Whether all events up to ``target`` and all events about the clock were taken.
     package var isSettled: Bool { clockEvents.isEmpty && index >= target }
 

@@ -25,7 +25,7 @@ extension Screen {
             return JSON(fields: ["list": JSON(list: list), "chosen": JSON(chosen)])
         }
         let (clockButtons, viewButtons) = (Surface.clock.buttons(at: moment), Surface.views.buttons(at: moment))
-        let clock = JSON(fields: ["buttons": JSON(buttons: clockButtons), "speed": JSON(moment.speed.text)])
+        let clock = JSON(fields: ["buttons": JSON(buttons: clockButtons), "speed": JSON(moment.shownSpeed.text)])
         let status = JSON(fields: [
             "text": JSON(notice.text.isEmpty ? advice : notice.text), "isTrouble": JSON(notice.isTrouble),
             "isAdvice": JSON(notice.text.isEmpty),

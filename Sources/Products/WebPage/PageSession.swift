@@ -149,6 +149,7 @@ final class PageSession: EffectRunner {
     // MARK: - EffectRunner
 
     var auditedState: AuditedState { model.auditedState }
+    var timeline: Timeline? { model.run.chronicle.timeline }
     var hasSlowMotion: Bool { true }
 
     func readEvents() { if let cluster = stage.cluster { update(.events(takeEvents(), now: cluster.now)) } }

@@ -16,6 +16,8 @@ package protocol EffectRunner: AnyObject {
     var stage: Stage { get set }
     /// The cluster's current state, and the audit of its events.
     var auditedState: AuditedState { get }
+    /// The latest events; `nil` without a screen. Don't store it, because the next event would copy it.
+    var timeline: Timeline? { get }
     /// True if lessons have slow motion on the current cluster.
     var hasSlowMotion: Bool { get }
 
@@ -57,6 +59,7 @@ extension EffectRunner {
     package func apply(_ effect: Effect) throws(CommandError) {
         switch effect {
         case .perform(let command): try perform(command)
+        case .stepToChange: try stepToChange()
         case .replace(let replacement): try replace(replacement)
         case .close(let number): stage.take(numbered: number)?.occupant.cluster?.close()
         case .play(let script, let start, let pace): play(script, from: start, at: pace)
@@ -107,6 +110,22 @@ extension EffectRunner {
             command.withClient(timeout: timeout, isPatient: stage.hasPatientClients), given: present)
         {
             update(.called(call, by: command))
+        }
+    }
+
+    private func stepToChange() throws(CommandError) {
+        // A round of heartbeats among nine nodes has 17 steps, or about 100 events of a trace.
+        let stepsMax = 200
+        settle()
+        let before = timeline?.lastChange
+        for _ in 1...stepsMax {
+            try perform(.step(1))
+            // Nodes that wait for a lesson's script after each turn wouldn't settle.
+            guard let cluster = stage.cluster, !cluster.holdsTurns else { return }
+            settle()
+            guard let timeline else { return }
+            let isMidTurn = cluster.nextEvent.map(timeline.isContinued) ?? false
+            if timeline.lastChange != before, !isMidTurn { return }
         }
     }
 

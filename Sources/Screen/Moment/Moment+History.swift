@@ -35,12 +35,12 @@ extension Moment {
 
     package var chosenHistoryLine: History.Line? { chosenLine.map { history.allLines[$0] } }
 
-    var pacedHistory: History { run.past?.narrator.history ?? run.pace.heldHistory ?? run.chronicle.narrator.history }
+    var pacedHistory: History { run.shownPace?.heldHistory ?? run.shownHistory }
 
     private func shown(_ history: History) -> ShownHistory {
         let lines = hidesHistory ? [] : visible(history.lines)
         // A lesson's later lines would answer its questions.
-        let showsLater = isPast && !isStaged && !lines.isEmpty
+        let showsLater = isPast && !run.isPlaying && !isStaged && !lines.isEmpty
         let later = showsLater ? visible(run.chronicle.narrator.history.lines).filter { $0.index > run.shownIndex } : []
         return ShownHistory(lines, later: later, names: run.spokenNames, staleReads: run.staleReads.map { $0.call })
     }

@@ -17,9 +17,15 @@ extension Moment {
     package var paceControl: Pace.Control {
         guard paceRefusal == nil, !run.awaitsFirstLeader else { return .none }
         if let presentation, presentation.ending == nil, !presentation.allowsSlowMotion { return .none }
+        return min(control(at: speed), isPast ? .slows : .waits)
+    }
+
+    /// The same for playing the past.
+    package var paceControlOfPast: Pace.Control { run.present.shows(.decisions) ? control(at: shownSpeed) : .none }
+
+    private func control(at speed: ClockSpeed) -> Pace.Control {
         guard isInLesson || speed.hasSlowMotion else { return .none }
-        let isHistoryRead =
-            display.hasSentence && presentation?.isSilent != false && !isPast && lens == nil && !needsCells
+        let isHistoryRead = display.hasSentence && presentation?.isSilent != false && lens == nil && !needsCells
         return isHistoryRead && speed.rate <= Performance.defaultPace ? .waits : .slows
     }
 
@@ -34,7 +40,8 @@ extension Moment {
         // A board with a leader opens as if a step had sent its requests.
         let hasStepped = run.shownRecent.isStepping || run.prologueEnd > 0 && presentation?.isTouched == false
         context.isStepping = run.past.map { $0.isAtEvent } ?? (isFrozen && hasStepped && !isStaged)
-        if !isPast, !isStaged || presentation?.isWorking == true { context.heldLogs = run.pace.heldLogs }
+        let isAtRestingStep = isStaged && presentation?.isWorking != true && !run.isPlaying
+        if !isAtRestingStep { context.heldLogs = run.shownPace?.heldLogs }
         context.news = pacedHistory.freshNews(in: clusterState, at: run.now)
         // A user who freezes the clock without news wants to inspect the messages. A lesson has its own sentence, and
         // the news doesn't cover all messages of other programs.
@@ -43,9 +50,10 @@ extension Moment {
     }
 
     /// Seconds of the cluster's time in a second of real time, with slow motion.
-    package var actualRate: Double { baseRate / Double(run.pace.slowdown) }
+    package var actualRate: Double { run.shownPace.map { baseRate / Double($0.slowdown) } ?? 0 }
 
     private var baseRate: Double {
+        if run.isPlaying { return shownSpeed.rate }
         if activity.isBetweenMoves { return 0 }
         return activity.isTask ? speed.rate : clusterState.rate
     }
@@ -66,16 +74,17 @@ extension Moment {
     /// grows.
     package var isMoving: Bool {
         if run.glide.way != nil { return true }
-        guard run.past == nil, clusterState.rate > 0, !activity.isBetweenMoves else { return false }
-        if run.viewport.showsClients { return true }
+        guard !run.isStill else { return false }
+        if run.isPlaying || run.viewport.showsClients { return true }
         if !clusterState.shows(.timers) { return showsSilence || !clusterState.inFlight.isEmpty }
         let hasTimer = clusterState.nodes.contains { $0.isRunning && !$0.isPaused && $0.halted == nil }
         return hasTimer || !clusterState.inFlight.isEmpty
     }
 
-    /// Whether only the election timers move, between two heartbeats of a cluster without a partition.
-    package var isBetweenHeartbeats: Bool {
-        run.glide.way == nil && clusterState.inFlight.isEmpty && !clusterState.leaders.isEmpty
+    /// Whether only the election timers move, between two heartbeats of a cluster without a partition or slow motion.
+    package var isCalm: Bool {
+        run.shownPace?.slowdown == 1 && run.glide.way == nil && clusterState.inFlight.isEmpty
+            && !clusterState.leaders.isEmpty
             && clusterState.groups.count <= 1
     }
 

@@ -43,7 +43,8 @@ package final class Moment: Sendable {
         self.plannedSide = plannedSide
         self.chosenMessage = chosenMessage
         self.needsCells = needsCells
-        clusterState = run.clusterState
+        let state = run.clusterState
+        clusterState = run.isPlaying ? state.running(at: run.speedOfPast(given: setup).rate) : state
     }
 
     package var size: Size { setup.size }
@@ -61,6 +62,15 @@ package final class Moment: Sendable {
     /// True if the screen shows the present of a cluster that can be changed, without a lesson.
     package var isLive: Bool { !isPast && activity.takesOwnCommands }
 
+    /// True if Space and the keys for the speed act on the playing of the past, and not on the cluster's clock.
+    package var controlsPast: Bool { isPast && !activity.isTask }
+
+    /// The effect of Space in the past; `nil` where it acts on the present.
+    package var playLabel: String? { controlsPast ? run.isPlaying ? "stop" : "play" : nil }
+
+    /// The distance that Left and Right go. Other programs' nodes don't report all that changes their picture.
+    package var stride: Run.Stride { showsEvents || !run.present.shows(.decisions) ? .events : .changes }
+
     /// True if the clock stands still in the present.
     package var isFrozen: Bool { run.present.rate == 0 }
 
@@ -76,12 +86,6 @@ package final class Moment: Sendable {
             clusterState.groups.first { $0.contains(centre) } ?? all)
         guard leavesMajority([centre]) else { return usual }
         return usual.reduce([centre]) { leavesMajority($0.with($1)) ? $0.with($1) : $0 }
-    }
-
-    /// Whether a leader without a majority steps down, and `M` can change that.
-    package var canKeepTwoLeaders: Bool {
-        !activity.isScript && run.limits[.options] == nil && allows(.option(.checkQuorum(false)))
-            && run.present.settings?.options.contains("checkquorum") == true
     }
 
     /// Whether a finding existed at the moment on the screen.
@@ -117,7 +121,7 @@ package final class Moment: Sendable {
     private var context: Picture.Context {
         var context = Picture.Context(now: run.now)
         context.isStill = run.isStill
-        context.isPast = isPast
+        context.isPast = isPast && !run.isPlaying
         context.chosenMessage = chosenMessage
         context.chosenEntry = run.viewport.chosenEntry
         context.keepsVotes = activity.isScript || activity.isTask

@@ -10,7 +10,9 @@ package struct CallReport: Hashable, Sendable {
     package let detail: String
 
     /// Describes the answer that `state` has just applied.
-    package init(_ answer: ClientReturn, _ state: ClusterState, _ recent: RecentEvents) {
+    ///
+    /// - Parameter isStale: True for a stale read. A write that it has overlapped isn't the one that it has missed.
+    package init(_ answer: ClientReturn, _ state: ClusterState, _ recent: RecentEvents, isStale: Bool = false) {
         let record = recent.calls[answer.call]
         let node = (answer.node ?? record?.node).flatMap { state[$0] }
         var parts: [String] = []
@@ -39,7 +41,8 @@ package struct CallReport: Hashable, Sendable {
         if let node, answer.result.isAnswer { parts.append("by \(node.id)") }
         if recent.isEarlierAnswer(answer, in: state) { parts = ["the earlier answer: this retry changed nothing"] }
         result = answer.result.wholeWords(for: state.lastAnswered)
-        detail = parts.joined(separator: ", ") + (CallReport.overlap(of: answer, recent) ?? remark)
+        let overlap = isStale ? nil : CallReport.overlap(of: answer, recent)
+        detail = parts.joined(separator: ", ") + (overlap ?? remark)
     }
 
     /// Returns a remark if the call began before an earlier one had ended, so that either may have taken effect first.
@@ -95,7 +98,7 @@ package struct CallReport: Hashable, Sendable {
         let tally = state.copies(of: entry.index, knownTo: leader)
         let count = tally.yes.count
         guard count > 0 || leader.disk != .ok else { return "\(leader.id) writes entry \(entry.index) to its disk" }
-        let copies = tally.copiesInWords + (recent.retries.contains(entry) ? " of the retry" : "")
+        let copies = tally.copiesInWords + (recent.retries.contains(entry) ? " of the repeat" : "")
         let end = isCutOff ? "and \(lack(of: leader))" : "and needs \(tally.needInWords)"
         return "\(leader.id) knows of \(copies), \(end)"
     }
@@ -108,7 +111,7 @@ extension NodeState {
         let again = (1...16).map { entry.index.advanced(by: $0) }.first { index in
             log.entry(at: index)?.command.map { $0.client == first.client && $0.sequence == first.sequence } ?? false
         }
-        return again.map { "; entry \($0) is a retry" } ?? ""
+        return again.map { "; entry \($0) has the same write again" } ?? ""
     }
 }
 

@@ -39,7 +39,7 @@ extension News {
             (.entries, node)
         case .forwardedRead(_, _, leader: let node), .checkedLeadership(let node, _), .confirmedLeader(let node, _):
             (.read, node)
-        case .askedForPreVotes(let node), .askedForVotes(let node, _, _), .refusedOlderLog(_, candidate: let node, _),
+        case .askedForPreVotes(let node), .askedForVotes(let node, _, _), .refusedVote(_, candidate: let node, _, _),
             .won(let node, _, _),
             .handedOver(let node, _):
             (.votes, node)

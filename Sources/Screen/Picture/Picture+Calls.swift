@@ -46,7 +46,8 @@ extension ClusterView {
     /// The clients that wait, or have just got their result: at each node the latest, and that of all nodes first.
     var clients: [Picture.Client] {
         let removed = state.nodes.compactMap { recentRemoval(by: $0.id)?.position }
-        let overwritten = removed.compactMap { recent.calls.record(of: $0) }
+        // If such a call has an answer, then the removed entry was only one of its tries.
+        let overwritten = removed.compactMap { recent.calls.record(of: $0) }.filter { $0.result?.isAnswer != true }
         let current = recent.calls.records.filter {
             $0.result == nil || !$0.isOutdated && context.now - $0.at < heartbeat * 10
         }

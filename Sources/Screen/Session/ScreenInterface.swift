@@ -67,6 +67,7 @@ final class ScreenInterface: UserInterface {
         setup.display = display
         setup.history = history.lines
         setup.isTraced = options.tracePath != nil
+        setup.offersFirstKeys = options.launch != nil && options.launch?.resumed == nil
         setup.isServed = options.http != nil
         setup.sizeLimit = options.dataDirectory.map(ClusterRequest.sizeLimit)
         setup.frameBytes = { $0.frame(number: $1) }
@@ -204,7 +205,7 @@ final class ScreenInterface: UserInterface {
         terminal.draw(canvas)
         audience?.show(canvas, of: screen)
         nextDrawing = RealTime.now + ScreenInterface.frame
-        let isCalm = model.slowdown == 1 && screen.moment.isBetweenHeartbeats
+        let isCalm = screen.moment.isCalm
         nextMovement = !screen.moment.isMoving ? nil : isCalm ? RealTime.now + ScreenInterface.calmFrame : nextDrawing
         isStale = false
         do { try recorder?.record(canvas, model.setup.display.theme) } catch {

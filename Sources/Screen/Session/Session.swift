@@ -306,6 +306,7 @@ package final class Session: @MainActor EffectRunner {
     // MARK: - EffectRunner
 
     package var auditedState: AuditedState { interface.auditedState }
+    package var timeline: Timeline? { dashboard?.run.chronicle.timeline }
     package var hasSlowMotion: Bool { options.guest == nil && !hasPhones }
 
     package func show(_ message: DashboardMessage) -> [Effect] {

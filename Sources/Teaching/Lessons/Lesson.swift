@@ -86,9 +86,11 @@ package struct Lesson: BuiltInScript {
 }
 
 extension PromptLine {
-    /// Parses a line that may name an item of the course; `nil` if it is empty or a comment.
+    /// Parses a line that may name an item of the course, also as in `figure 7`; `nil` if it is empty or a comment.
     package init?(parsing line: String, nodes: Int, names: [NodeID: String] = [:]) throws(ScriptError) {
-        try self.init(parsing: line, nodes: nodes, names: names) {
+        let words = line.lowercased().split { $0.isWhitespace }
+        let isFigure = words.count == 2 && ["figure", "fig", "fig."].contains(words[0])
+        try self.init(parsing: isFigure ? "lesson figure-\(words[1])" : line, nodes: nodes, names: names) {
             Lesson(named: $0) == nil && Course.item(named: $0) == nil ? Course.unknown($0) : nil
         }
         if case .lesson(let name?) = self, let item = Course.item(named: name) { self = .lesson(item.name) }

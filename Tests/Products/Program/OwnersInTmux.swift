@@ -63,7 +63,7 @@ struct OwnersInTmux {
         try tmux.type(">speed 1\n")
         try tmux.type("load off\n", until: "there is no load")
         try tmux.type("undo\n", until: "reverts loss 1-2 1%")
-        try tmux.type("undo\n", until: "there is no fault to undo")
+        try tmux.type("undo\n", until: "there is no fault that can be undone")
         try tmux.type("status\n", until: "running: n1,n2,n3,n4,n5")
         try tmux.press("Escape", until: "> console")
         try expectValue()

@@ -621,7 +621,7 @@ await on(laptop, '#v1', 'a reload ends the traffic and the chaos, and repairs it
   await tab.press(...':load off', 'Enter')
   await tab.sees(/there is no load/)
   await tab.press(...':undo', 'Enter')
-  await tab.sees(/there is no fault to undo/)
+  await tab.sees(/there is no fault that can be undone/)
 })
 
 for (const device of [laptop, phone]) {

@@ -32,8 +32,8 @@ struct LookingBackTests {
         let events = stage().model.run.chronicle.timeline.map(\.self)
         for round in 0..<200 {
             for event in events {
-                _ = chronicle.narrate(event)
-                chronicle.fold(event, isInLesson: false)
+                let lines = chronicle.narrate(event)
+                chronicle.fold(event, with: lines, isInLesson: false)
                 clusterState.apply(event)
                 commits.append(clusterState[NodeID(1)]?.commit)
             }
@@ -54,7 +54,7 @@ struct LookingBackTests {
         let kind = Event.Kind.printed(PrintedLine(String(repeating: "x", count: load.letters)))
         for number in 0..<load.events {
             if timeline.isChapterFull { timeline.beginChapter(after: Chronicle()) }
-            _ = timeline.append(Event(at: .zero, sequence: UInt64(number), kind: kind))
+            _ = timeline.append(Event(at: .zero, sequence: UInt64(number), kind: kind), isChange: false)
         }
         #expect(load.kept.contains(timeline.count) && timeline.endIndex == load.events)
         #expect(timeline.indices.allSatisfy { timeline[$0].sequence == $0 })

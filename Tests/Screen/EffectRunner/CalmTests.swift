@@ -42,12 +42,12 @@ struct CalmTests {
     @Test("a hint leaves the history its rows, and goes by itself", .long)
     func hint() {
         let session = SimulatedSession(isPaced: true)
-        session.type("||", every: 0.5)
-        session.wait(atMost: 60) { session.screen.contains("In paper mode") }
+        session.type("X", every: 15)
+        session.type("H", every: 0.5)
         let rows = session.screen.split(separator: "\n").suffix(4)
-        #expect(rows.first?.hasPrefix(" In paper mode") == true && rows.count { $0.contains(/^ \d\.\d\d\s/) } == 2)
+        #expect(rows.first?.hasPrefix(" No link is cut") == true && rows.count { $0.contains(/^ \d\.\d\d\s/) } == 2)
         session.wait(12)
-        #expect(!session.screen.contains("In paper mode") && session.screen.contains("History"))
+        #expect(!session.screen.contains("No link is cut") && session.screen.contains("History"))
     }
 
     @Test("no line of the history is cut off", .long, arguments: [40, 60, 80])

@@ -7,6 +7,7 @@ import Picture
 import RaftCore
 import RaftEvents
 import Script
+import ScreenSupport
 import Testing
 
 @testable import Dashboard
@@ -33,8 +34,6 @@ struct RecipeTests {
         case .oldCluster:
             return Scene(prepare: keys("rr", after: "set a 1")) { $0.present.hasUserWrites }
         case .threeNodes: return Scene(prepare: keys("|", after: "nodes 1")) { $0.present.nodes.count == 3 }
-        case .twoLeaders: return Scene(prepare: keys("||")) { $0.present.leaders.count == 2 }
-        case .secondLeader: return Scene(prepare: keys("M")) { $0.present.leaders.count == 2 }
         case .usualLatency:
             return Scene(prepare: keys("H", after: "latency 3 200ms")) { session in
                 session.present.links.values.allSatisfy { $0.latencyMax == ClusterTiming.standard.latency.upperBound }
@@ -94,24 +93,24 @@ struct RecipeTests {
         #expect(session.wait(atMost: 5) { RecipeTests.scene(of: goal).isReached(session) }, "\(session.screen)")
     }
 
-    @Test(
-        "the hint for two leaders works at once and much later, whichever node was cut off", .long,
-        arguments: [3, 5], [0.4, 20])
-    func twoLeaders(nodes: Int, pause: Double) throws {
+    @Test("cutting the leader off gives two leaders without a recipe", .long, arguments: [3, 5])
+    func twoLeaders(nodes: Int) {
         for seed in UInt64(1)...6 {
             let session = SimulatedSession(seed: seed, nodes: nodes, isPaced: true)
             session.type(seed.isMultiple(of: 2) ? "||" : "\(session.leader)i", every: 0.4)
-            session.follow(try #require(session.awaitRecipe(for: .twoLeaders), "seed \(seed)"), every: pause)
             #expect(session.wait(atMost: 120) { session.present.leaders.count == 2 }, "\(session.screen)")
         }
     }
 
-    @Test("no hint promises two leaders if the other side would have no majority")
-    func withoutMajority() {
-        let session = SimulatedSession(nodes: 3)
-        session.command("kill \(session.leader % 3 + 1)")
-        session.type("M", every: 0.5)
-        #expect(session.model.run.notice.recipes.isEmpty && session.screen.contains("Paper mode is on"))
+    @Test("M names each option that it changes, and the status bar marks only the extensions", arguments: [1, 2])
+    func extensions(presses: Int) {
+        let session = SimulatedSession(nodes: 3, isPaced: true)
+        session.type(String(repeating: "M", count: presses - 1), every: 0.1)
+        let before = Set(session.present.settings?.options ?? [])
+        session.type("M", every: 0.1)
+        let changed = before.symmetricDifference(session.present.settings?.options ?? [])
+        #expect(changed.count == 4 && changed.allSatisfy(session.screen.contains), "\(session.screen)")
+        #expect(session.model.screen.statusLine.contains("extensions") == (presses == 1))
     }
 
     @Test(

@@ -42,7 +42,7 @@ final class SimulatedSession: EffectRunner {
     /// Starts the nodes, and waits until they have committed their first entry.
     ///
     /// - Parameter age: The term and the number of entries on the nodes' disks.
-    /// - Parameter isPaced: True for the automatic pace, false for real time.
+    /// - Parameter isPaced: True for the dashboard's defaults, false for real time and the extensions, as with `--http`.
     /// - Parameter standsInForReal: False for a session as with `--simulated`.
     init(
         seed: UInt64 = 1, nodes: Int = 5, age: Int = 0, size: Size = Size(rows: 24, columns: 80), isPaced: Bool = false,
@@ -51,7 +51,7 @@ final class SimulatedSession: EffectRunner {
         self.seed = seed
         self.isPaced = isPaced
         let timing: ClusterTiming = isPaced ? .textbook : .standard
-        let settings = timing.applied(to: Settings())
+        let settings = timing.applied(to: isPaced ? .paper : Settings())
         let options = SimulatedCluster.Options(nodes: nodes, seed: seed, latency: timing.latency, settings: settings)
         let first = SteppedCluster(options, standsInForReal: standsInForReal, pastBytes: pastBytes)
         first.hasFixedPlace = hasFixedPlace
@@ -157,7 +157,7 @@ final class SimulatedSession: EffectRunner {
         readEvents()
         advanceLesson()
         advanceTask(to: time, at: pace, slowdown: model.slowdown)
-        if isPaced { _ = model.keepPace(at: time) }
+        if isPaced || model.run.isPlaying { _ = model.keepPace(at: time) }
         onLook(self)
         if let ending = presentation?.ending, ending.isTrouble, failures.last != ending.text {
             failures.append(ending.text)
@@ -167,6 +167,7 @@ final class SimulatedSession: EffectRunner {
     // MARK: - EffectRunner
 
     var auditedState: AuditedState { model.auditedState }
+    var timeline: Timeline? { model.run.chronicle.timeline }
     var hasSlowMotion: Bool { true }
 
     func show(_ message: DashboardMessage) -> [Effect] { model.update(message) }

@@ -149,7 +149,7 @@ private struct Witness {
             #expect(term == message.term && own == before.currentTerm)
             return term > own
         case .adoptsTerm(let term): return before.currentTerm < term && after.currentTerm == term
-        case .voteIsFree(let term, let given):
+        case .voteIsFree(let term, _, let given):
             let vote = before.currentTerm == term ? before.votedFor : nil
             if let given { #expect(given == vote) }
             return (vote ?? message.from) == message.from && after.role.name != .leader

@@ -119,9 +119,11 @@ package struct NewsWitness {
         case .sendsMissing(let entries):
             return follower.log.lastIndex.next == entries.lowerBound && agree(at: follower.log.lastIndex)
                 && entries.upperBound <= leader.log.lastIndex.next
-        case .findsConflict(let entries, let previous):
-            return agree(at: previous) && !agree(at: entries.lowerBound)
-                && entries.upperBound <= follower.log.lastIndex.next
+        case .sendsOthers(let entries):
+            return agree(at: entries.lowerBound.previous) && entries.upperBound <= leader.log.lastIndex.next
+                && entries.lowerBound <= follower.log.lastIndex
+        // The follower has replaced the entry in the same turn.
+        case .foundConflict(let index): return agree(at: index.previous) && agree(at: index)
         }
     }
 }

@@ -36,8 +36,13 @@ struct ClusterOptions: ParsableArguments {
     @Option(help: "How long messages take, like 20ms or 10ms..30ms.")
     var latency: Latency?
 
-    @Flag(help: "Start in paper mode: Raft without the extensions PreVote and CheckQuorum.")
-    var paper = false
+    @Flag(
+        inversion: .prefixedNo,
+        help: "Start without the extensions PreVote and CheckQuorum, as the dashboard does by default, or with them.")
+    var paper: Bool?
+
+    /// The one of the two flags that the user has given, if any.
+    var paperFlag: String { paper == false ? "--no-paper" : "--paper" }
 
     @OptionGroup var dialect: DialectOption
 
@@ -45,7 +50,7 @@ struct ClusterOptions: ParsableArguments {
     /// own `option stay-candidate` changes that.
     private var settings: Settings {
         var settings = Settings()
-        if paper { (settings.options.preVote, settings.options.checkQuorum) = (false, false) }
+        if paper == true { (settings.options.preVote, settings.options.checkQuorum) = (false, false) }
         return settings
     }
 
@@ -63,7 +68,7 @@ struct ClusterOptions: ParsableArguments {
         }
         let others = [
             "--simulated": simulated, "--port": port != nil, "--seed": seed != ClusterOptions.defaultSeed,
-            "--latency": latency != nil, "--paper": paper,
+            "--latency": latency != nil, paperFlag: paper != nil,
         ]
         var refused = others
         if dialect.dialect != nil, [.raft, .etcd].contains(engine) {

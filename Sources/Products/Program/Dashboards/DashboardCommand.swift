@@ -39,7 +39,7 @@ extension DashboardCommand {
         let options = dashboard.clusterOptions
         let others = [
             "--nodes": options.nodes != nil, "--data-dir": options.dataDir != nil, "--simulated": dashboard.simulated,
-            "--on": dashboard.on != .raft, "--paper": options.paper, "--latency": options.latency != nil,
+            "--on": dashboard.on != .raft, options.paperFlag: options.paper != nil, "--latency": options.latency != nil,
         ]
         guard let name = others.filter(\.value).keys.min() else { return }
         throw ValidationError("--resume brings back the last run's nodes and options: leave out \(name).")

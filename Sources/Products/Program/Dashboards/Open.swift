@@ -86,7 +86,7 @@ struct DashboardOptions: ParsableArguments {
         options.firstItem = item
         options.listsCourse = listsCourse && launch?.resumed == nil
         options.dataDirectory = clusterOptions.dataDir
-        options.isPaperMode = clusterOptions.paper
+        options.isPaperMode = clusterOptions.paper == true
         options.boardSetup = boardSetup
         if on == .raft {
             let rate = clusterOptions.speed?.rate
@@ -114,7 +114,7 @@ struct DashboardOptions: ParsableArguments {
         return [
             IgnoredOptions("--nodes", if: hasOtherSize, because: "the lesson has \((size ?? 0).of("node", "nodes"))"),
             IgnoredOptions(
-                "--nodes", "--seed", "--latency", "--paper", "--data-dir", "--port", if: item != nil,
+                "--nodes", "--seed", "--latency", clusterOptions.paperFlag, "--data-dir", "--port", if: item != nil,
                 on: "the \(item ?? "")", because: "it has its own nodes"),
             IgnoredOptions("--page", because: "only a worksheet has a link"),
             clusterOptions.ignoredSeed(on: on, simulated: simulated),
@@ -131,7 +131,10 @@ struct DashboardOptions: ParsableArguments {
         let isFree = clusterOptions.latency == nil && launch?.allowsTextbookTiming != false
         return hasAutomaticPace && !screen.plain && isFree ? .textbook : .standard
     }
-    var freeSettings: Settings { freeTiming.applied(to: clusterOptions.paper ? .paper : Settings()) }
+    var freeSettings: Settings { freeTiming.applied(to: isPaperMode ? .paper : Settings()) }
+
+    /// A class should first see the Raft of the paper. Programs that use the nodes are served better by the extensions.
+    private var isPaperMode: Bool { clusterOptions.paper ?? (!screen.plain && http == nil) }
 
     /// Opens a cluster of this program's own nodes, as a ``ClusterSource``.
     private func openCluster(_ request: ClusterRequest) throws -> any RunningCluster {

@@ -59,10 +59,10 @@ function showViews(views) {
   }
 }
 
-function showClock({ buttons: [freeze, slower, faster, earlier, later, now], speed }) {
+function showClock({ buttons: [freeze, slower, faster, earlier, later, now, again], speed }) {
   // While a saved session is being restored, the clock has no actions.
   if (!freeze) return
-  for (const [id, button] of Object.entries({ freeze, now })) showButton($(id), button)
+  for (const [id, button] of Object.entries({ freeze, now, again })) showButton($(id), button)
   for (const [id, button] of Object.entries({ slower, faster, earlier, later })) {
     showButton($(id), button, $(id).textContent)
     $(id).setAttribute('aria-label', capitalized(button.effect))

@@ -10,29 +10,42 @@ extension Action {
     static let time: [Action] = [
         Action(
             .freeze, needs: .clock, in: .pages(areClosed: false),
-            does: "Freeze the clock, or start it again."
-        ) { $0.order($0.moment.isFrozen || $0.run.activity.isTask ? .thaw : .freeze) }
+            does: "Freeze the clock, or start it again. At an earlier moment: play the past, or stop it."
+        ) {
+            guard !$0.moment.controlsPast else { return $0.playOrStop() }
+            $0.order($0.moment.isFrozen || $0.run.activity.isTask ? .thaw : .freeze)
+        }
         .giving { _ in .thaw }
-        .label(.bar) { $0.isPast ? nil : $0.activity.isTask ? "wait 1 s" : $0.isFrozen ? "continue" : "freeze" }
-        .label(.statusLine) { $0.isFrozen ? "continue" : nil }
+        .label(.bar) {
+            if $0.isPast { return $0.playLabel }
+            return $0.activity.isTask ? "wait 1 s" : $0.isFrozen ? "continue" : "freeze"
+        }
+        .label(.statusLine) { $0.isFrozen && !$0.isPast ? "continue" : nil }
         .label(.help) {
-            $0.activity.isTask ? "Let a second pass" : $0.isFrozen ? "Let the clock run" : "Freeze the clock"
+            if $0.controlsPast { return $0.run.isPlaying ? "Stop at this moment" : "Play on from this moment" }
+            return $0.activity.isTask ? "Let a second pass" : $0.isFrozen ? "Let the clock run" : "Freeze the clock"
         }
         .label(.task, text: "wait 1 s")
-        .button(.clock) { Button($0.isFrozen ? "run" : "freeze", isEnabled: !$0.activity.isTask) },
+        .button(.clock) { Button($0.playLabel ?? ($0.isFrozen ? "run" : "freeze"), isEnabled: !$0.activity.isTask) },
         Action(
             .freezeInConsole, needs: .clock, in: .everywhere,
-            does: "In the console: freeze the clock, or start it again.", while: { $0.hasConsole }
+            does: "In the console: do what Space does outside it.", while: { $0.hasConsole }
         ) {
+            guard !$0.moment.controlsPast else { return $0.playOrStop() }
             if !$0.run.activity.isTask { $0.perform($0.moment.isFrozen ? .thaw : .freeze) }
         },
-        speed(.slower, does: "Slow the clock down.", .slower)
+        opening(.again, does: "Show that again: play the past from just before your last fault, repair or write.") {
+            $0.run.playAgain(rate: $0.run.speedOfPast(given: $0.setup).rate)
+        }
+        .label(.bar, .clock, text: "again")
+        .label(.help, text: "Show that again"),
+        speed(.slower, does: "Slow the clock down. In the past, only the playing slows down.", .slower)
             .label(.help, text: "Slow down; ] speeds up"),
         speed(.faster, does: "Speed the clock up.", .faster),
         Action(
             .earlier,
             does:
-                "Go back in time by one event, or under traffic by one line of the history. A fault or a write there starts a what-if."
+                "Go back in time by one change, or under traffic by one line of the history. A fault or a write there starts a what-if."
         ) { $0.goBack(by: 1) }
         .label(.bar) {
             if $0.isPast { return "back" }
@@ -40,23 +53,24 @@ extension Action {
         }
         .label(.help) {
             if $0.isPast, $0.walksByHistory { return "Go back by a line of History" }
-            if $0.isPast || $0.activity.isTrace { return "Go back by one event" }
+            if $0.isPast || $0.activity.isTrace { return "Go back by one \($0.strideNoun)" }
             return $0.hasOwnNodes ? "Go back, and ask \"what if?\"" : "Go back in time"
         }
         .label(.clock, text: "earlier"),
         Action(
             .later,
-            does: "Go forward by one event. In the present, with the clock frozen: run the next step."
+            does:
+                "Go forward by one change, also in the present while the clock is frozen. The details go by single events."
         ) {
             $0.moment.isPast ? $0.goForward() : $0.stepInPresent()
         }
         .label(.bar) {
             if $0.isPast { return "forward" }
-            return $0.activity.isTrace ? "next event" : nil
+            return $0.activity.isTrace ? "next \($0.strideNoun)" : nil
         }
         .label(.help) {
-            guard $0.isPast else { return "Go to the next event" }
-            return $0.walksByHistory ? "Go to the next line of History" : "Go forward by one event"
+            guard $0.isPast else { return "Go to the next \($0.strideNoun)" }
+            return $0.walksByHistory ? "Go to the next line of History" : "Go forward by one \($0.strideNoun)"
         }
         .button(.clock) { Button("later", isEnabled: $0.isPast || $0.isFrozen) },
         Action(
@@ -100,17 +114,23 @@ extension Action {
 
     private static func speed(_ id: ActionID, does sentence: String, _ change: Shorthand) -> Action {
         Action(id, needs: .clock, in: .pages(areClosed: true), does: sentence) {
-            $0.order(change)
+            $0.changeSpeed(change)
         }
-        .label(.bar) { $0.isPast || $0.activity.isTask ? nil : id.rawValue }
+        .label(.bar) { $0.run.isPlaying || !$0.isPast && !$0.activity.isTask ? id.rawValue : nil }
         .button(.clock) { Button(id.rawValue, isEnabled: !$0.activity.isTask) }
     }
 }
 
+extension Moment {
+    fileprivate var strideNoun: String { stride == .events ? "event" : "change" }
+}
+
 extension Model {
+    fileprivate mutating func playOrStop() { if run.isPlaying { run.stopPlaying() } else { run.play() } }
+
     /// Runs the next step of a frozen cluster, or says how to get there.
     mutating func stepInPresent() {
-        if moment.isFrozen { return perform(.step(1)) }
+        if moment.isFrozen { return moment.stride == .changes ? stepToChange() : perform(.step(1)) }
         let canStep = run.limits[.steps] == nil && !run.activity.isTask
         guard canStep else { return say(Run.presentNotice) }
         let way = moment.recipe(for: .frozenClock)

@@ -57,13 +57,12 @@ extension Action {
         },
         Action(
             .mode, needs: .options,
-            does: "Switch paper mode on or off: Raft without the extensions PreVote and CheckQuorum."
+            does:
+                "Switch the extensions on or off. With them, prevote and checkquorum are on, and stay-candidate and back-by-one are off."
         ) { switchMode(in: &$0) }
         .giving { _ in .option(.checkQuorum(false)) }
-        .label(.bar) { $0.isLive ? "paper mode" : nil }
-        .label(.help) {
-            $0.clusterState.settings?.mode == .paper ? "Leave paper mode" : "Paper mode: allow two leaders"
-        },
+        .label(.bar) { $0.isLive ? "extensions" : nil }
+        .label(.help) { "Switch the extensions \($0.clusterState.settings?.mode == .paper ? "on" : "off")" },
     ]
 
     /// Returns an action that opens something, also instead of an open page.
@@ -72,17 +71,11 @@ extension Action {
     }
 
     /// Switches between the paper's Raft and that of production systems.
-    static func switchMode(in model: inout Model) {
-        let state = model.run.clusterState
-        let isOn = state.settings?.mode == .paper
-        if isOn {
-            model.say("paper mode is off: PreVote and CheckQuorum are back")
-        } else if model.overlays.top == nil, let hint = model.moment.hintOnSecondLeader {
-            model.advise(hint)
-        } else {
-            model.say("paper mode is on: a cut-off leader stays leader")
-        }
-        let changes = OptionChange.paperMode(!isOn)
+    private static func switchMode(in model: inout Model) {
+        let isPaper = model.run.clusterState.settings?.mode == .paper
+        let (now, before) = isPaper ? ("on", "off") : ("off", "on")
+        model.say("now \(now): prevote and checkquorum; now \(before): stay-candidate and back-by-one")
+        let changes = OptionChange.paperMode(!isPaper)
         if model.run.activity.isTask, !model.moment.isPast {
             return model.effects.append(.task(.move(changes.map { .option($0) })))
         }

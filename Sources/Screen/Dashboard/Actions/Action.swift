@@ -66,7 +66,11 @@ struct Action: Sendable {
     var isDouble: Bool { name.dropFirst().first == " " }
 
     /// Returns why the cluster lacks what the action needs; `nil` if it has it.
-    func refusal(in run: Run) -> String? { help.capability.flatMap { run.limits[$0] } }
+    func refusal(in run: Run) -> String? {
+        // The past has a clock of its own.
+        if help.capability == .clock, run.past != nil { return nil }
+        return help.capability.flatMap { run.limits[$0] }
+    }
 
     /// Runs the action, or shows its refusal.
     func attempt(in model: inout Model) {

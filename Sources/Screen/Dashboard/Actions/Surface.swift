@@ -45,8 +45,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
             moment.activity.task?.isOver == true
                 ? [.next] + Surface.taskMoves + Surface.taskRest : Surface.taskMoves + [.next] + Surface.taskRest
         case .bar where moment.hasKeySlots: Surface.slots(at: moment)
-        case .bar where moment.isOpenPast:
-            Surface.pastBar + Surface.usualBar(at: moment).filter { !Surface.pastBar.contains($0) }
+        case .bar where moment.isPast: Surface.pastBar(at: moment)
         case .bar: Surface.usualBar(at: moment)
         // A view and the pane Clients have their own action for q, which takes the place of these.
         case .barEnd: [.help, .endLesson, .quit]
@@ -63,7 +62,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         case .futures: [.futures, .nextEntry, .showMe, .showCommit, .editLogs, .showHistory]
         case .task: Surface.taskButtons(for: moment.activity.task)
         case .lesson: [.quit, .endLesson, .back, .questions, .lessons, .next]
-        case .clock: [.freeze, .slower, .faster, .earlier, .later, .now]
+        case .clock: [.freeze, .slower, .faster, .earlier, .later, .now, .again]
         case .views: [.picture, .diagram, .nodeView, .checks, .futures, .details]
         case .nodeMenu:
             [.kill, .pause, .isolate, .elect, .writeHere, .readHere, .wipe, .nodeView, .inspect]
@@ -81,7 +80,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         let hasChaos = moment.run.faultControl.hasChaos
         var load: ActionID = hasChaos && !moment.run.hasTraffic ? .chaos : .traffic
         if moment.isFrozen, !moment.run.hasTraffic, moment.run.limits[.messages] == nil { load = .message }
-        let rest: [ActionID] = [.freeze, .earlier, .explain, .lessons, load == .chaos ? .traffic : .chaos]
+        let rest: [ActionID] = [.freeze, .again, .earlier, .explain, .lessons, load == .chaos ? .traffic : .chaos]
         return [.console] + nodeKeys + [moment.hasCutLink ? .heal : .partition, load] + rest
     }
 
@@ -90,12 +89,20 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         let ofTypedLogs: [ActionID] = moment.presentation?.typed == nil ? [] : [.futures, .showHistory]
         return [.answer, .next, .back, .revive] + ofTypedLogs + [
             .console, .write, .kill, .partition, .heal, .traffic, .cut, .lessons, .mode, .freeze, .earlier, .later,
-            .first, moment.isPast ? .leave : .now, .earlierSentence, .chaos, .picture, .diagram, .slower, .faster,
+            .first, moment.isPast ? .leave : .now, .again, .earlierSentence, .chaos, .picture, .diagram, .slower,
+            .faster,
             .resize, .nodeView, .checks, .reset, .filter, .undo, .command,
         ]
     }
 
-    private static let pastBar: [ActionID] = [.killLeader, .kill, .earlier, .later, .message, .earlierSentence]
+    private static func pastBar(at moment: Moment) -> [ActionID] {
+        let ofLesson: [ActionID] = moment.isStaged ? [.answer, .next, .back] : []
+        let ofPlaying: [ActionID] = moment.run.isPlaying ? [.slower, .faster] : []
+        let ofWhatIf: [ActionID] = [.killLeader, .kill, .earlier, .later, .message, .earlierSentence]
+        let first = ofLesson + [.freeze] + ofPlaying + (moment.isOpenPast ? ofWhatIf : [])
+        return first + usualBar(at: moment).filter { !first.contains($0) }
+    }
+
     private static let taskMoves: [ActionID] = [
         .hint, .undo, .elect, .write, .kill, .revive, .readHere, .wipe, .partition, .heal, .isolate, .freeze,
     ]
@@ -110,13 +117,13 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     /// None of these labels reveals a fault, which a node's own view must hide.
     private static let viewBar: [ActionID] = [
         .answer, .next, .back, .showHistory, .earlier, .later, .freeze, .diagram, .nodeView, .checks, .futures, .now,
-        .write, .console, .slower, .faster,
+        .again, .write, .console, .slower, .faster,
     ]
 
     /// The keys that a lecture needs. The README teaches the same ones.
     private static let lectureKeys: [ActionID] = [
         .write, .traffic, .console, .nextNode, .kill, .killLeader, .partition, .heal, .mode, .freeze,
-        .earlier, .explain, .lessons,
+        .again, .earlier, .explain, .lessons,
     ]
     /// The keys that answer a student's question.
     static let raisedHand: [ActionID] = [.diagram, .checks, .futures, .questions, .message, .inspect]
@@ -128,7 +135,8 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         var ids: [ActionID] = !moment.activity.isScript ? [] : [.next, .back, .repeatStep]
         var ifRoom: [ActionID] = []
         if moment.isPast {
-            ids += [.now, .earlier, .later, .earlierSentence, .first]
+            if moment.controlsPast { ids += [.freeze, .slower] }
+            ids += [.again, .now, .earlier, .later, .earlierSentence, .first]
             if moment.isOpenPast { ids += [.killLeader, .message] }
         } else if moment.activity.isTask {
             ids += [
@@ -137,7 +145,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
             ]
             ifRoom = [.solution]
         } else if moment.activity.isTrace {
-            ids += [.freeze, .later, .earlier, .now, .reset]
+            ids += [.freeze, .again, .later, .earlier, .now, .reset]
         } else {
             let isLesson = moment.activity.isScript
             ids += (lectureKeys + [.cut, .isolate, .resize, .slower, .nextPane]).filter {

@@ -25,7 +25,7 @@ struct HelpSheet {
         ("Follow the course", [.next, .back, .repeatStep, .hint, .undo, .reset, .solution]),
         ("Use the store", [.write, .writeHere, .readHere, .traffic, .console]),
         ("Cause a fault", [.killLeader, .nextNode, .kill, .elect, .partition, .cut, .isolate, .heal, .chaos]),
-        ("Control time", [.freeze, .now, .earlier, .later, .earlierSentence, .first]),
+        ("Control time", [.freeze, .again, .now, .earlier, .later, .earlierSentence, .first]),
         ("Answer a raised hand", [.explain] + Surface.raisedHand + [.nodeView]),
         ("More", [.lessons, .slower, .mode, .resize, .nextPane, .history, .picture, .endLesson, .quit]),
     ]

@@ -113,7 +113,7 @@ extension Model {
         case .event, .historyLine, .pane(.history), .title(.history): scrollHistory(by: step * Mouse.wheelLines)
         case .pane(.logs), .title(.logs), .node(_, .logs): run.scrollLogs(by: step * Mouse.wheelLines)
         case .pane(.store), .title(.store), .node(_, .store), .storeKey: scrollStore(by: step * Mouse.wheelLines)
-        case .moment: step < 0 ? goBack(by: 1) : run.goForward(by: 1)
+        case .moment: step < 0 ? goBack(by: 1) : run.goForward(moment.stride)
         case .time, .pane(.clients), .title(.clients): zoomChart(by: step)
         case .call: scrollCalls(by: step)
         case .line: overlays.top?.scroll(by: step, in: &self)

@@ -71,6 +71,8 @@ package struct Resumption: Sendable {
 /// A request for the program to carry out, returned by ``Model/update(_:)``.
 package enum Effect: Equatable, Sendable {
     case perform(Command)
+    /// Run steps of the frozen clock until one has changed the picture.
+    case stepToChange
     /// Replace the cluster on the screen. The reply is ``DashboardMessage/replaced(_:_:faults:)``, or a refusal.
     indirect case replace(Replacement)
     /// Close the cluster with this number, which is set aside.

@@ -70,6 +70,9 @@ extension Model {
 
     private var reset: Successor { .reset(endsWhatIf: run.isWhatIf) }
 
+    /// Runs steps of the frozen clock until the picture changes.
+    mutating func stepToChange() { if admit(.step(1), runsClock: false) { effects.append(.stepToChange) } }
+
     /// Carries out the commands of one key. In the past, they share one branch.
     mutating func perform(all commands: [Command]) {
         if run.past == nil { for command in commands { perform(command) } } else { performInPast(commands) }

@@ -29,20 +29,20 @@ extension Model {
         }
         run.noteStaleReads(among: events)
         run.followTraffic()
-        offerPaperMode()
+        offerFirstKeys()
         if run.audit.findings.count > run.reportedFindings { return reportFindings() }
         run.reportedFindings = run.audit.findings.count
         run.viewport.selectExisting(among: run.clusterState.nodes)
         slowDownForLeader()
     }
 
-    /// Says how to get two leaders, once a cut-off leader has stepped down and the majority has a new one.
-    private mutating func offerPaperMode() {
-        guard let node = run.deposedLeader, present.ableLeader != nil else { return }
-        run.deposedLeader = nil
-        let looksElsewhere = overlays.top != nil || run.past != nil
-        let hasOtherActivity = run.hasTraffic || run.faultControl.hasChaos
-        if !looksElsewhere, !hasOtherActivity, let hint = moment.hintOnPaperMode(for: node) { advise(hint) }
+    /// Names the first keys, once there is a leader and no other notice.
+    private mutating func offerFirstKeys() {
+        guard setup.offersFirstKeys, present.leader != nil, run.notice.text.isEmpty, overlays.top == nil else { return }
+        setup.offersFirstKeys = false
+        guard run.activity.isFreeUse else { return }
+        let (write, kill, again) = (ActionID.write.key, ActionID.killLeader.key, ActionID.again.key)
+        say("press \(write) to write, \(kill) to kill the leader, or \(again) to see the election again")
     }
 
     /// Reports new violations. Freezes the cluster if possible, so that they can be examined.
@@ -86,7 +86,7 @@ extension Model {
             let isStale = run.audit.clients.staleRead == answer.call
             let overlap = CallReport.overlap(of: answer, run.chronicle.recent) ?? ""
             let isTrouble = isStale || !answer.result.isOK && !answer.result.isRedirect
-            show(Notice(words + (isStale ? ": STALE" : "") + overlap + hint, isTrouble: isTrouble), asEndOf: call.line)
+            show(Notice(words + (isStale ? ": STALE" : overlap) + hint, isTrouble: isTrouble), asEndOf: call.line)
             showKeys(answer.result)
         case .called(let call) where call.owner == .user && !call.request.isRead:
             noteOwnWrite(call.request, via: call.via)
@@ -96,12 +96,8 @@ extension Model {
         // The picture has no room for the reason.
         case .node(_, _, .stopped(let stopped)) where stopped.isUnseen == true:
             reject(run.spokenNames.put(into: event.explanation.line))
-        case .node(let node, _, .raft(.roleChanged(let change)))
-        where change.reason == .majorityLost:
-            run.deposedLeader = node
         case .node(_, _, .raft(.roleChanged(let change))) where change.role == .leader:
             if run.notice.awaitsLeader { say("") }
-        case .link: run.deposedLeader = nil
         case .command(let command) where command.takesOverChaos:
             say("this fault is yours now, so chaos won't repair it")
         case .command(let command):

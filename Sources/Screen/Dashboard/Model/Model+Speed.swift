@@ -2,6 +2,7 @@ import ClusterControl
 import Moment
 import Picture
 import RaftEvents
+import Script
 import ScriptPlayer
 import Views
 
@@ -21,6 +22,19 @@ extension Model {
     mutating func choose(rate: Double) {
         if run.awaitsFirstLeader { run.speedOverride = nil }
         speed.rate = rate
+        run.rateOfPast = nil
+    }
+
+    /// Makes the moment on the screen move slower or faster. In the past, the cluster's own clock keeps its speed.
+    mutating func changeSpeed(_ change: Shorthand) {
+        guard moment.isPast else { return order(change) }
+        do {
+            guard case .speed(let rate) = try change.command(in: run.clusterState, speed: moment.shownSpeed.rate) else {
+                return
+            }
+            run.rateOfPast = rate
+            if !run.isPlaying { say("the past will play at \(RateText.text(of: rate))×") }
+        } catch { reject(error) }
     }
 
     /// Carries out `speed auto`.

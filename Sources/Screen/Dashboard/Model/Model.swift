@@ -73,8 +73,10 @@ package struct Model: Sendable {
             handleDuringReplay(message)
             return effects
         }
-        let shownBefore = run.past?.index
-        if message.isInput { receiveDeferredInput() }
+        if message.isInput {
+            setup.offersFirstKeys = false
+            receiveDeferredInput()
+        }
         switch message {
         case .key, .action, .pointed, .typed: receive(message)
         case .silence: handleSilence()
@@ -104,7 +106,8 @@ package struct Model: Sendable {
             run.chronicle.log.add(error.description, at: run.presentNow, weight: .normal)
         }
         run.updateLens()
-        if needsLookAtPast(after: message, from: shownBefore) { effects.insert(lookAtPast, at: 0) }
+        if needsLookAtPast(after: message) { effects.insert(lookAtPast, at: 0) }
+        run.heldIndex = run.past?.index
         return effects
     }
 
@@ -121,7 +124,7 @@ package struct Model: Sendable {
 
     mutating func advise(_ hint: Advice) {
         var notice = Notice(hint: hint)
-        notice.isPassing = !hint.text.isEmpty && !run.activity.isTask && run.past == nil
+        notice.isPassing = !hint.text.isEmpty && !run.activity.isTask && (run.past == nil || run.isPlaying)
         show(notice)
     }
 
@@ -145,13 +148,13 @@ package struct Model: Sendable {
     mutating func goBack(by count: Int) {
         guard !moment.walksByHistory else { return goToEarlierStep(by: .outcomes) }
         let before = run.now
-        if let reason = run.goBack(by: count) { say(reason) } else { nameEvent(ifAt: before) }
+        if let reason = run.goBack(by: count, moment.stride) { say(reason) } else { nameEvent(ifAt: before) }
     }
 
     mutating func goForward() {
         guard !moment.walksByHistory else { return goToLaterStep(by: .outcomes) }
         let before = run.now
-        run.goForward(by: 1)
+        run.goForward(moment.stride)
         nameEvent(ifAt: before)
     }
 
@@ -168,7 +171,7 @@ package struct Model: Sendable {
 
     // MARK: - Real time
 
-    /// Reveals the history's next line, updates the slow motion, and removes an old hint. Call this after events and
+    /// Reveals the history's next line, updates the slow motion, plays the past, and removes an old hint. Call this after events and
     /// keys, and at ``paceDeadline``.
     ///
     /// - Parameter time: The real time in nanoseconds.
@@ -179,15 +182,19 @@ package struct Model: Sendable {
         circumstances.isStaged = moment.isStaged
         circumstances.isTyping = overlays.top?.traits.prompt.map { $0.isEdited && !$0.line.text.isEmpty } ?? false
         run.advancePace(to: Instant(nanoseconds: time), circumstances)
+        circumstances.control = moment.paceControlOfPast
+        let hasPlayed = run.advancePlaying(to: Instant(nanoseconds: time), rate: moment.shownSpeed.rate, circumstances)
         let hasEnded = endWhatHasLapsed(at: time)
-        return hasEnded || moment.run.pace.appearance != run.pace.appearance
+        return hasPlayed || hasEnded || moment.run.pace.appearance != run.pace.appearance
     }
 
     /// The number by which the cluster must divide its clock's rate.
     package var slowdown: Int { run.pace.slowdown }
 
     /// The real time at which ``keepPace(at:)`` is due, in nanoseconds; `nil` if only an event or a key makes it so.
-    package var paceDeadline: Int64? { [run.pace.deadline?.nanoseconds, nextLapse].compactMap { $0 }.min() }
+    package var paceDeadline: Int64? {
+        [run.pace.deadline?.nanoseconds, run.playingDeadline?.nanoseconds, nextLapse].compactMap { $0 }.min()
+    }
 
     /// Moves the cards that change their seats. Call this before each drawing, with the real time in nanoseconds.
     package mutating func animate(at time: Int64) {

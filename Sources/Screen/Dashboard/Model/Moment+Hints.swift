@@ -7,27 +7,6 @@ import RaftEvents
 // The hints that follow a fault or a repair, where its effect may not be what the user has meant.
 
 extension Moment {
-    /// True if a partition would cut off a leader, and leave the other side a majority.
-    private var canSplitLeaders: Bool {
-        let others = NodeSet(clusterState.nodes.map { $0.id }).subtracting(offeredSide)
-        guard let leader = clusterState.ableLeader, offeredSide.contains(leader.id) else { return false }
-        return clusterState.members.isMajority(others.intersection(clusterState.workingNodes))
-    }
-
-    /// Returns the hint for a leader that has stepped down in a partition; `nil` until its keys would work.
-    func hintOnPaperMode(for node: NodeID) -> Advice? {
-        guard canKeepTwoLeaders, clusterState.groups.count > 1, canSplitLeaders else { return nil }
-        let opening = "In paper mode, \(run.name(of: node)) would have stayed leader"
-        guard !display.hasButtons else { return "\(opening). A new partition offers it." }
-        return "\(opening). For two leaders, press \(recipe(for: .twoLeaders))"
-    }
-
-    /// The hint for the start of paper mode; `nil` if a partition wouldn't give two leaders now.
-    var hintOnSecondLeader: Advice? {
-        guard hasKeySlots, !display.hasButtons, canSplitLeaders else { return nil }
-        return "paper mode is on: \(recipe(for: .secondLeader)) cuts the leader off, and gives two leaders"
-    }
-
     /// The faults that remain when all cuts are healed, and how to end them.
     var hintAfterHealing: Advice? {
         let links = clusterState.links.values

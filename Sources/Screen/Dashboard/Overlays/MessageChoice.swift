@@ -29,6 +29,7 @@ final class MessageChoice: Overlay {
 
     /// Points at the most important message. A running clock is frozen first.
     static func open(in model: inout Model) {
+        model.run.stopPlaying()
         if !model.run.isStill {
             if let refusal = model.run.limits[.clock] { return model.reject(refusal) }
             model.perform(.freeze)
@@ -45,7 +46,9 @@ final class MessageChoice: Overlay {
     }
 
     func question(at moment: Moment) -> String? {
-        guard moment.run.isStill else { return "The clock runs. * freezes it." }
+        guard moment.run.isStill else {
+            return moment.isPast ? "The past is playing. * stops it." : "The clock runs. * freezes it."
+        }
         let all = moment.choosableMessages
         guard let index = all.firstIndex(where: { $0.sent.number == moment.chosenMessage }) else {
             return "No message is on its way." + (moment.activity.isTask ? "" : " Left and Right move in time.")

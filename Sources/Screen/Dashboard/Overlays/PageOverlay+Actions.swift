@@ -27,7 +27,7 @@ extension PageOverlay {
             choice(.top, 0),
             choice(.bottom, cursor.moved(by: cursor.count)),
             Action(.earlier) { $0.goBack(by: 1) },
-            Action(.later) { $0.run.goForward(by: 1) },
+            Action(.later) { $0.run.goForward($0.moment.stride) },
             enter.label(.browser, text: page.effectOfEnter),
         ] + letters(on: layout, at: moment) + [
             // In the key bar, Enter comes last, because it comes and goes with the selected line.

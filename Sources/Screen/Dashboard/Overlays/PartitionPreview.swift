@@ -57,11 +57,6 @@ final class PartitionPreview: Overlay {
                 )
                 .button(.browser) { _ in Button("cut the network here", name: "Enter", isPrimary: true) },
             .legend(moment.digitRange, "move a node"),
-            Action(.mode, needs: .options) {
-                $0.dismissNotices()
-                Action.switchMode(in: &$0)
-            }
-            .label(.bar, .browser, text: moment.canKeepTwoLeaders ? "paper mode" : nil),
         ] + moves
     }
 

@@ -8,6 +8,7 @@ import RaftEvents
 extension Model {
     @discardableResult
     mutating func performInPast(_ commands: [Command], about message: UInt64? = nil) -> OrderOutcome {
+        run.stopPlaying()
         if moment.repeatsStepInPast {
             tryAtShownStep(commands)
             return .branched
@@ -66,14 +67,14 @@ extension Model {
 
     /// Whether the cluster must learn which moment is on the screen. An input may show the same one again, without its
     /// obstacle.
-    func needsLookAtPast(after message: DashboardMessage, from index: Int?) -> Bool {
+    func needsLookAtPast(after message: DashboardMessage) -> Bool {
         guard run.traits.recordsPast else { return false }
         switch message {
         case .replaced: return true
         case .forgot: return run.past != nil
         default:
-            let mayShowSameMoment = message.isInput && index != nil
-            return run.past?.index != index || mayShowSameMoment
+            let mayShowSameMoment = message.isInput && run.heldIndex != nil
+            return run.past?.index != run.heldIndex || mayShowSameMoment
         }
     }
 

@@ -51,7 +51,7 @@ extension Screen {
                 ? [] : [StatusLine(moment).leaderCount, moment.isPast ? "the past" : nil].compactMap { $0 },
             note: moment.promiseLine ?? moment.answerOfLesson ?? moment.loadNote,
             isNoteAlarming: presentation?.promises?.count(at: moment.run.past?.index ?? .max).lost ?? 0 > 0,
-            selected: moment.selected, rate: moment.isPast ? 0 : moment.actualRate)
+            selected: moment.selected, rate: moment.actualRate)
     }
 
     /// The scene for the audience's phones, without what concerns only the lecturer.

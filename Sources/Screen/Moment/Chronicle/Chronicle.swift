@@ -1,4 +1,5 @@
 import Explanations
+import KeyValue
 import Picture
 import RaftAudit
 import RaftCore
@@ -37,6 +38,8 @@ package struct Chronicle: Sendable {
     private(set) var prologueEnd = 0
     /// The timeline index at which a resumed cluster had its faults back; otherwise 0.
     package private(set) var resumeEnd: Int = 0
+    /// The timeline index and the time of the user's last fault, repair or write, or else of the cluster's start.
+    private(set) var lastMove: (index: Int, at: Instant)?
     /// The verdict on the cluster's earlier runs, and the timeline index from which it applies; `nil` for a new cluster.
     private var inherited: (verdict: EarlierVerdict, index: Int)?
     package var earlierVerdict: EarlierVerdict? { inherited?.verdict }
@@ -87,8 +90,9 @@ package struct Chronicle: Sendable {
         timeline.drop(from: moment.chapter)
         var lines: [History.Line] = []
         for event in moment.chapter.events[...(moment.index - moment.chapter.first)] {
-            lines += narrate(event)
-            fold(event, isInLesson: isInLesson)
+            let news = narrate(event)
+            fold(event, with: news, isInLesson: isInLesson)
+            lines += news
             if timeline.endIndex == later.prologueEnd { endPrologue() }
             if timeline.endIndex == later.resumeEnd { endResume() }
             if let earlier = later.inherited, timeline.endIndex == earlier.index { inherit(earlier.verdict) }
@@ -158,8 +162,9 @@ package struct Chronicle: Sendable {
 
     /// Adds an event after ``narrate(_:)``. Events about the clock aren't logged in a lesson, because it freezes the
     /// clock at every step.
-    mutating func fold(_ event: Event, isInLesson: Bool) {
-        let index = timeline.append(event)
+    mutating func fold(_ event: Event, with lines: [History.Line], isInLesson: Bool) {
+        let index = timeline.append(event, isChange: event.isChange(with: lines, before: auditedState.clusterState))
+        if event.isMove { lastMove = (index, event.at) }
         if case .began = event.kind {
             endedAudits.append((index, wholeAudit))
             inherited = nil
@@ -174,5 +179,17 @@ package struct Chronicle: Sendable {
         rulesAtWork.apply(event, index: index)
         service.noteNodes(in: auditedState.clusterState, recent, after: event)
         bar.apply(event)
+    }
+}
+
+extension Event {
+    /// True for the start of something that an audience may want to see again.
+    fileprivate var isMove: Bool {
+        switch kind {
+        case .began, .load(_?): true
+        case .called(let call): call.owner == .user && !call.request.isRead
+        case .command(let done): done.changesCluster && done.name != .option
+        default: false
+        }
     }
 }

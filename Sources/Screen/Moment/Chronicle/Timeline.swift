@@ -15,6 +15,8 @@ package struct Timeline: RandomAccessCollection, Sendable {
         /// The index of the first event.
         let first: Int
         var events: [Event] = []
+        /// The indices of the events that have changed the picture.
+        fileprivate var changes: [Int] = []
         /// The approximate memory of the checkpoint and the events.
         fileprivate var bytes: Int
     }
@@ -52,7 +54,8 @@ package struct Timeline: RandomAccessCollection, Sendable {
     }
 
     /// Appends an event to the latest chapter. Returns its index.
-    mutating func append(_ event: Event) -> Int {
+    mutating func append(_ event: Event, isChange: Bool) -> Int {
+        if isChange { chapters[chapters.count - 1].changes.append(endIndex) }
         let weight = event.weight + event.bytesOfStore
         chapters[chapters.count - 1].events.append(event)
         chapters[chapters.count - 1].bytes += weight
@@ -98,23 +101,36 @@ package struct Timeline: RandomAccessCollection, Sendable {
 
     var window: EventWindow { EventWindow(indices) { self[$0] } }
 
+    func chapter(at index: Int) -> Chapter { chapters[chapterNumber(at: index)] }
+
     /// Returns the moment after the event at `index`, which must still be kept.
     func moment(after index: Int) -> Past {
-        let chapter = chapters[chapterNumber(at: index)]
-        var clusterState = chapter.before.auditedState.clusterState
-        var calls = chapter.before.calls
-        var recent = chapter.before.recent
-        var narrator = chapter.before.narrator
-        for (index, event) in zip(chapter.first...index, chapter.events) {
-            narrator.apply(event, index: index, before: clusterState, recent)
-            recent.apply(event, index: index, before: clusterState)
-            clusterState.apply(event)
-            calls.apply(event, index: index)
-        }
-        if let change = roleChange(dueAfter: index, in: clusterState) { clusterState.apply(change) }
-        return Past(
-            index: index, now: clusterState.now, clusterState: clusterState, calls: calls, recent: recent,
-            narrator: narrator, chapter: chapter)
+        var past = exactMoment(after: index)
+        if let change = roleChange(dueAfter: index, in: past.clusterState) { past.clusterState.apply(change) }
+        return past
+    }
+
+    /// The same without any part of a later event, so that the later events can be applied to it.
+    func exactMoment(after index: Int) -> Past {
+        let chapter = chapter(at: index)
+        var past = Past(before: chapter)
+        for event in chapter.events[...(index - chapter.first)] { past.apply(event) }
+        past.now = past.clusterState.now
+        return past
+    }
+
+    /// The indices of the events that have changed the picture, in ascending order.
+    var changes: [Int] { chapters.flatMap { $0.changes }.filter { $0 >= startIndex } }
+
+    /// The last of them.
+    package var lastChange: Int? { chapters.last { !$0.changes.isEmpty }?.changes.last }
+
+    /// Whether an event that is still to come belongs to the turn of the last one.
+    package func isContinued(by event: Event) -> Bool { last.map { !event.beginsTurn(after: $0) } ?? false }
+
+    /// Returns the index of the last event that follows at once from the one at `index`.
+    func endOfTurn(at index: Int) -> Int {
+        (index..<endIndex - 1).first { self[$0 + 1].beginsTurn(after: self[$0]) } ?? endIndex - 1
     }
 
     /// A node that hears of a later term becomes a follower at once (paper §5.1), but reports the term first. Returns the
@@ -127,24 +143,6 @@ package struct Timeline: RandomAccessCollection, Sendable {
         }
         return change.map { Event(at: last.at, sequence: last.sequence, kind: $0.kind) }
     }
-}
-
-/// An earlier moment that the screen shows.
-package struct Past: Sendable {
-    /// The timeline index of the last event that had happened by then.
-    package var index: Int
-    /// The time of that event, or a time before the next one.
-    package internal(set) var now: Instant
-    package var clusterState: ClusterState
-    var calls: CallHistory
-    @Indirect var recent: RecentEvents
-    @Indirect var narrator: Narrator
-    /// The chapter of that event. A branch needs it, and the timeline may drop it while the user looks at this moment.
-    let chapter: Timeline.Chapter
-    /// The reason why the nodes can't continue from this moment; `nil` if they can.
-    package var obstacle: PastObstacle?
-    /// True if the user has come here by single events, and not by the steps of the history or of a lesson.
-    var isAtEvent = false
 }
 
 extension Range<Int> {

@@ -15,7 +15,7 @@ package enum ActionID: String, Sendable, CaseIterable {
     case readHere = "read-here"
 
     // Time
-    case freeze, slower, faster, earlier, later, history, first, now
+    case freeze, again, slower, faster, earlier, later, history, first, now
     case freezeInConsole = "freeze-in-console"
     case earlierSentence = "earlier-sentence"
     case laterSentence = "later-sentence"
@@ -104,6 +104,7 @@ extension ActionID {
         case .clients: ["a"]
         case .freeze: ["Space", "."]
         case .freezeInConsole: ["Ctrl-S"]
+        case .again: ["R"]
         case .slower: ["["]
         case .faster: ["]"]
         case .earlier: ["Left"]

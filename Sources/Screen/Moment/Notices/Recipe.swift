@@ -7,8 +7,6 @@ import Script
 package struct Recipe: Hashable, Sendable {
     package enum Goal: Hashable, Sendable, CaseIterable {
         case write, undo, revival, oldCluster, threeNodes
-        /// Two leaders from outside paper mode, and from within it.
-        case twoLeaders, secondLeader
         case usualLatency, noLoss, releasedMessages
         case realTime, frozenClock, runningClock, present
         /// The end of a lesson, of typed logs or of a what-if.
@@ -53,15 +51,13 @@ extension Moment {
         case .write: (keys(.write), nil)
         case .undo: (keys(.undo), "undo")
         case .revival: inputs(reviving: nodeToRevive ?? selected)
-        case .twoLeaders: (keys(.mode, .partition, .partition), nil)
-        case .secondLeader: (keys(.partition, .partition), nil)
         case .oldCluster: (keys(.undo, .undo), "undo")
         case .threeNodes: (keys(.resize) + ["3"], "nodes 3")
         case .usualLatency: ([], Command.links(.latency(latencyToRestore), []).description)
         case .noLoss: ([], "loss 0%")
         case .releasedMessages: ([], "release")
         case .realTime: (run.present.load == nil ? keys(.traffic) : [], "speed 1")
-        case .frozenClock: (keys(.freeze), "freeze")
+        case .frozenClock: (isPast ? [] : keys(.freeze), "freeze")
         case .runningClock: (keys(.freeze), "thaw")
         case .present: ([keyToPresent], "live")
         // In a view, q closes that view.

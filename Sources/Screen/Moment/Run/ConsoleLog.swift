@@ -114,8 +114,8 @@ package struct ConsoleLog: Sendable {
     /// Completes the entry of a call, and moves it to the end, where it is in sight. `chronicle` must include the answer.
     mutating func apply(_ answer: ClientReturn, _ chronicle: Chronicle, _ names: NodeNames) {
         guard let index = entries.lastIndex(where: { $0.openCall == answer.call }) else { return }
-        let report = CallReport(answer, chronicle.auditedState.clusterState, chronicle.recent)
         let isStale = chronicle.auditedState.audit.clients.staleRead == answer.call
+        let report = CallReport(answer, chronicle.auditedState.clusterState, chronicle.recent, isStale: isStale)
         let rest = report.result.dropFirst(ConsoleLog.resultMax).count
         entries[index].result =
             String(report.result.prefix(ConsoleLog.resultMax)) + (rest > 0 ? " … and \(rest) more letters" : "")

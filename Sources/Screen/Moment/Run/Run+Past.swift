@@ -25,29 +25,56 @@ extension Run {
         return lines.dropLast(min(viewport.eventsBack, max(0, lines.count - 1)))
     }
 
-    /// The timeline indices at which Left and Right stop, in ascending order.
-    private var stops: [Int] {
+    /// The timeline indices of the events in the details.
+    private var listedEvents: [Int] {
         let lines = chronicle.log.lines(matching: viewport.filter, upTo: .max)
         let ofLines = lines.filter { !$0.isAside && $0.index >= chronicle.timeline.startIndex }.map { $0.index }
         return Set(ofLines + stopsOfLoad).sorted()
     }
 
+    /// The timeline indices at which the turns end that have changed the picture.
+    private var changingTurns: [Int] {
+        let timeline = chronicle.timeline
+        var ends: [Int] = prologueEnd > 0 || chronicle.resumeEnd > 0 ? [chronicle.firstIndex] : []
+        let changes = timeline.changes
+        // Under traffic, there are too many changes to look at all of them for each key.
+        let place = changes.indices.partitionPoint { changes[$0] > shownIndex }
+        for index in changes[changes.indices.clamped(to: place - Run.reach..<place + Run.reach)] {
+            if index > ends.last ?? -1 { ends.append(timeline.endOfTurn(at: index)) }
+        }
+        return ends
+    }
+
+    /// The number of events on each side of the moment on the screen among which the next stop is looked for.
+    private static let reach = 1_000
+
+    /// Returns the timeline indices at which Left and Right stop, in ascending order.
+    private func stops(by stride: Stride) -> [Int] { stride == .events ? listedEvents : changingTurns }
+
+    /// The distance that Left and Right go.
+    package enum Stride: Sendable {
+        /// To the next event that the details list.
+        case events
+        /// To the next change in the picture.
+        case changes
+    }
+
     /// A load's events have no lines, so Left and Right stop at the nearby events that add entries to a log.
     private var stopsOfLoad: [Int] {
         guard clusterState.load != nil, viewport.filter.isEmpty else { return [] }
-        let nearby = chronicle.timeline.indices.clamped(to: shownIndex - 1_000..<shownIndex + 1_000)
+        let nearby = chronicle.timeline.indices.clamped(to: shownIndex - Run.reach..<shownIndex + Run.reach)
         return nearby.filter {
             if case .node(_, _, .raft(.appended)) = chronicle.timeline[$0].kind { true } else { false }
         }
     }
 
-    /// Goes back by `count` events. From the present, the first stop is the last event that matches
+    /// Goes back by `count` stops. From the present, the first stop is the last event that matches
     /// the filter. Without a filter it is the event before the last, because the present already shows the state after
     /// the last event.
     ///
     /// - Returns: The reason if there is no earlier line.
-    package mutating func goBack(by count: Int) -> String? {
-        let stops = stops
+    package mutating func goBack(by count: Int, _ stride: Stride) -> String? {
+        let stops = stops(by: stride)
         let here = past?.index ?? (viewport.filter.isEmpty ? stops.last ?? 0 : .max)
         let earlier = stops.prefix { $0 < here }
         // An idle cluster may have no line among all the events that are kept.
@@ -64,12 +91,12 @@ extension Run {
         return nil
     }
 
-    /// Goes forward by `count` events, at most to the present.
-    package mutating func goForward(by count: Int) {
+    /// Goes to the next stop. Without a filter, the present takes the place of the last one.
+    package mutating func goForward(_ stride: Stride) {
         guard let past else { return }
-        let later = stops.drop { $0 <= past.index }
-        guard later.count > (viewport.filter.isEmpty ? count : count - 1) else { return returnToPresent() }
-        showEvent(at: later[later.startIndex + count - 1])
+        let later = stops(by: stride).drop { $0 <= past.index }
+        guard let next = later.first, later.count > 1 || !viewport.filter.isEmpty else { return returnToPresent() }
+        showEvent(at: next)
     }
 
     private mutating func showEvent(at index: Int) {
@@ -110,8 +137,11 @@ extension Run {
     package mutating func showMoment(after index: Int) {
         guard !chronicle.timeline.isEmpty else { return }
         let index = min(max(index, chronicle.firstIndex), chronicle.timeline.endIndex - 1)
-        // The last answer belongs to the present.
-        if past == nil { notice = Notice("") }
+        if past == nil {
+            // The last answer belongs to the present.
+            notice = Notice("")
+            departure = (chronicle.timeline.endIndex - 1, presentNow)
+        }
         past = chronicle.timeline.moment(after: index)
         viewport.followHistory()
         viewport.selectExisting(among: clusterState.nodes)

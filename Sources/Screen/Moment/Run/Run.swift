@@ -30,6 +30,12 @@ package struct Run: Sendable {
 
     /// The earlier moment that the screen shows; `nil` while it shows the present.
     @Indirect package var past: Past?
+    /// The moment at which the user has left the present. Playing the past ends there.
+    var departure: (index: Int, now: Instant) = (0, .zero)
+    /// The rate that the user has chosen for playing the past; `nil` if it is that of the present.
+    package var rateOfPast: Double?
+    /// The timeline index of the moment that the cluster was last asked to keep.
+    package var heldIndex: Int?
     /// The moment from which simulated nodes have continued instead of the real ones; `nil` outside a what-if.
     @Indirect package var whatIfStart: Past?
     /// The focus, the selected node and the scroll positions of the panes.
@@ -45,8 +51,6 @@ package struct Run: Sendable {
     /// The user's commands that end later, each with the sequence number of the last event before it.
     package var awaitedCommands: [Command: UInt64] = [:]
     package var console: ConsoleLog = ConsoleLog()
-    /// The leader that has stepped down in the present partition, until a hint has said how to prevent that.
-    package var deposedLeader: NodeID?
     /// The number that a key has written last.
     package var lastWritten: Int64 = 0
 
@@ -105,10 +109,11 @@ package struct Run: Sendable {
     /// The clients' calls at the moment on the screen.
     package var shownCalls: CallHistory { past?.calls ?? chronicle.calls }
     package var shownRecent: RecentEvents { past?.recent ?? chronicle.recent }
+    package var shownHistory: History { (past?.narrator ?? chronicle.narrator).history }
     /// The cluster's time at the moment on the screen.
     package var now: Instant { past?.now ?? presentNow }
     /// True if nothing moves on the screen.
-    package var isStill: Bool { past != nil || present.rate == 0 || activity.isBetweenMoves }
+    package var isStill: Bool { past == nil ? present.rate == 0 || activity.isBetweenMoves : !isPlaying }
 
     /// The timeline index of the last event at the moment on the screen.
     package var shownIndex: Int { past?.index ?? chronicle.timeline.endIndex - 1 }
@@ -180,7 +185,7 @@ package struct Run: Sendable {
     package mutating func fold(_ event: Event) {
         let lines = chronicle.narrate(event)
         pace.apply(event, with: lines, before: present, chronicle.recent, boardStart: boardStart)
-        chronicle.fold(event, isInLesson: activity.isScript)
+        chronicle.fold(event, with: lines, isInLesson: activity.isScript)
         if case .began = event.kind, !activity.isTask { console.endCalls() }
         if case .returned(let answer) = event.kind, event.answeredCall != nil {
             console.apply(answer, chronicle, spokenNames)

@@ -42,10 +42,20 @@ package struct SpeedOverride: Sendable {
 extension Moment {
     /// The speed of the cluster on the screen.
     package var speed: ClockSpeed { run.speed(given: setup) }
+
+    /// The speed at which the moment on the screen moves on, in the present or in the past.
+    package var shownSpeed: ClockSpeed { isPast ? run.speedOfPast(given: setup) : speed }
 }
 
 extension Run {
     package func speed(given setup: Setup) -> ClockSpeed { speedOverride?.speed ?? setup.speed }
+
+    /// Returns the speed at which the past is played.
+    package func speedOfPast(given setup: Setup) -> ClockSpeed {
+        var speed = awaitsFirstLeader ? setup.speed : speed(given: setup)
+        speed.rate = rateOfPast ?? speed.rate
+        return speed
+    }
 
     package var awaitsFirstLeader: Bool { speedOverride?.reason == .firstElection }
 }

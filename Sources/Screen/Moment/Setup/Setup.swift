@@ -16,6 +16,8 @@ package struct Setup: Sendable {
     package var isTraced: Bool = false
     /// True if other programs use the cluster over HTTP.
     package var isServed: Bool = false
+    /// True until a notice has named the first keys to try, or the user has pressed one.
+    package var offersFirstKeys: Bool = false
     /// Encodes a message of this program's own nodes, to show its bytes; `nil` to show none.
     package var frameBytes: FrameBytes?
     /// The speed that the user has chosen. A ``SpeedOverride`` may take its place on one cluster.

@@ -58,8 +58,8 @@ struct LogLayout {
         }
     }
 
-    /// Returns the slots with the least folding that fits. The remarks give way if that avoids all bands, and before
-    /// terms or recent entries fold.
+    /// Returns the slots with the least folding that fits. The place for remarks gives way if that avoids all bands, and
+    /// before terms or recent entries fold.
     private func fitted(_ logs: Picture.Logs) -> [Slot] {
         let widths = logs.columns.indices.map { fullWidth(of: $0, in: logs) }
         let remarks = logs.chosen == nil ? remarkWidth : 0
@@ -78,7 +78,8 @@ struct LogLayout {
         }
         var level = lowestLevel(leaving: remarks)
         let firstBands = Picture.Folding.settledEntries.level
-        if level >= firstBands, lowestLevel(leaving: min(remarks, LogLayout.shortRemarkWidth)) < firstBands {
+        let needed = logs.rows.contains { $0.remark != nil } ? min(remarks, LogLayout.shortRemarkWidth) : 0
+        if level >= firstBands, lowestLevel(leaving: needed) < firstBands {
             level = firstBands - 1
         }
         // A `setnx` that has lost would mislead without the words of the one that has won.

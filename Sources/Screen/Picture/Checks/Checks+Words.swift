@@ -60,7 +60,7 @@ extension Checks.Step {
         case .noLeaderIsAlive: "Is the cluster without a live leader, as far as I know?"
         case .mayVote: "May I vote?"
         case .isMember(let candidate): "Is \(candidate) a member, with the disk that it has now?"
-        case .voteIsFree(let term, _): "Is my vote in term \(term) still free?"
+        case .voteIsFree(let term, let candidate, _): "Is my vote in term \(term) free, or already \(candidate)'s?"
         case .logIsUpToDate(let candidate, _, _): "Is \(candidate)'s log at least as up to date as mine?"
         case .hasPrevious(let previous, _) where previous.index == .zero:
             "Does the message start at the log's beginning?"
@@ -87,7 +87,8 @@ extension Checks.Step {
         case .noLeaderIsAlive(let leader) where isFailed:
             return leader.map { "\($0) is alive, or may hold a lease." } ?? "A leader may still hold a lease."
         case .mayVote: return "My disk was replaced, and with it my earlier votes are lost."
-        case .voteIsFree(_, let given) where isFailed: return given.map { "\($0) has it." } ?? "A leader gives no vote."
+        case .voteIsFree(_, _, let given) where isFailed:
+            return given.map { "\($0) has it." } ?? "A leader gives no vote."
         case .logIsUpToDate(let candidate, let last, let own):
             let logs = "\(candidate)'s log \(last.asEnd)" + (own.map { ", mine \($0.asEnd)." } ?? ".")
             return isFailed ? logs + " The later term wins, and then the longer log." : logs

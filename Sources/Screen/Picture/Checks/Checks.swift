@@ -44,7 +44,7 @@ package struct Checks: Hashable, Sendable {
         case noLeaderIsAlive(NodeID?)
         case mayVote
         case isMember(NodeID)
-        case voteIsFree(in: Term, given: NodeID?)
+        case voteIsFree(in: Term, for: NodeID, given: NodeID?)
         case logIsUpToDate(of: NodeID, last: LogPosition, own: LogPosition?)
         /// Whether the node has the entry before the new ones. `own` is the term of its entry at that index.
         case hasPrevious(LogPosition, own: Term?)

@@ -84,7 +84,7 @@ struct Exchange {
         if request.kind == .voteRequest, let last = request.last {
             // A yes doesn't prove these: a program may leave them out.
             if request.isPreVote != true {
-                steps.append(Checks.Step(.voteIsFree(in: request.term, given: nil), .unknown))
+                steps.append(Checks.Step(.voteIsFree(in: request.term, for: request.from, given: nil), .unknown))
             }
             steps.append(Checks.Step(.logIsUpToDate(of: request.from, last: last, own: nil), .unknown))
         } else if let previous = request.previous, previous.index > .zero {

@@ -41,9 +41,10 @@ extension Turn {
         case .notAVoter: return opening + [Checks.Step(.mayVote, .no)]
         case .notAMember: return opening + [Checks.Step(.isMember(cast.candidate), .no)]
         case .leaderAlive, .justStarted: return opening + [Checks.Step(.noLeaderIsAlive(cast.leader), .no)]
-        case .alreadyVoted: return opening + [Checks.Step(.voteIsFree(in: term, given: cast.votedFor), .no)]
+        case .alreadyVoted:
+            return opening + [Checks.Step(.voteIsFree(in: term, for: cast.candidate, given: cast.votedFor), .no)]
         case .newerLog, nil:
-            let free = Checks.Subject.voteIsFree(in: term, given: skip(of: .voteOncePerTerm)?.vote)
+            let free = Checks.Subject.voteIsFree(in: term, for: cast.candidate, given: skip(of: .voteOncePerTerm)?.vote)
             let middle =
                 cast.isPreVote
                 ? [Checks.Step(.noLeaderIsAlive(nil), .yes), Checks.Step(later, passed(.refuseEarlierTerm))]

@@ -17,7 +17,9 @@ extension ClusterView {
         if leadership.isEmpty, advice == nil {
             leadership = [state.nodes.contains { $0.isUnseen } ? .leaderUnknown : .noLeader]
         }
-        let absences = state.absences
+        // Links that only lose all messages have a sentence of their own, and nobody has cut them.
+        let hasCut = state.links.values.contains { $0.isCut }
+        let absences = state.absences.filter { hasCut || !$0.isCutOff }
         let links = faultyLinks(besides: absences)
         let faults = absent(absences, hasMajority: hasMajority, areLinksFaulty: !links.isEmpty) + links
         let rest = slowLinks + [slowness].compactMap { $0 } + waits + work
@@ -198,8 +200,9 @@ extension ClusterView {
         func isFast(_ one: NodeID, _ other: NodeID) -> Bool {
             state.link(from: one, to: other).latencyMin + state.link(from: other, to: one).latencyMax <= timeout
         }
-        // A slow minority doesn't matter, unless the leader is in it.
-        let hubs = state.ableLeader.map { [$0.id] } ?? state.nodes.map { $0.id }
+        // Slow links hinder only elections. A leader's heartbeats still arrive as often as before.
+        guard state.ableLeader == nil else { return nil }
+        let hubs = state.nodes.map { $0.id }
         let members = state.members
         // Without a majority, the latency is not the obstacle.
         let voters = state.hasMajority ? state.workingNodes : members.electorate

@@ -135,8 +135,7 @@ package enum FaultNews: Hashable, Sendable {
     private static func text(on: [String], off: [String]) -> String {
         let changes = [(names: on, word: "on"), (names: off, word: "off")].filter { !$0.names.isEmpty }
         if let mode = changes.first(where: { $0.names.contains("prevote") && $0.names.contains("checkquorum") }) {
-            return mode.word == "on"
-                ? "Paper mode was switched off." : "Paper mode was switched on: no PreVote, no CheckQuorum."
+            return "The extensions PreVote and CheckQuorum were switched \(mode.word)."
         }
         return changes.map { names, word in
             let subject =

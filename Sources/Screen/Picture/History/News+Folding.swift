@@ -38,7 +38,7 @@ extension News {
     /// True if the news only adds a node to an earlier line.
     var isAddition: Bool {
         switch self {
-        case .stored(let nodes, _, _), .refusedOlderLog(let nodes, _, _): nodes.count > 1
+        case .stored(let nodes, _, _), .refusedVote(let nodes, _, _, _): nodes.count > 1
         default: false
         }
     }
@@ -48,8 +48,8 @@ extension News {
         switch (self, earlier) {
         case (.stored(let all, let entry, let leader), .stored(let some, _, _)):
             earlier == .stored(some.intersection(all), entry, leader: leader)
-        case (.refusedOlderLog(let all, let candidate, let term), .refusedOlderLog(let some, _, _)):
-            earlier == .refusedOlderLog(some.intersection(all), candidate: candidate, term)
+        case (.refusedVote(let all, let candidate, let term, let reason), .refusedVote(let some, _, _, _)):
+            earlier == .refusedVote(some.intersection(all), candidate: candidate, term, reason)
         default: false
         }
     }
@@ -75,7 +75,7 @@ extension News {
             .checkedLeadership, .confirmedLeader:
             .call
         // A lost election has a line with its reason. A refused pre-vote has only this one, so it stays.
-        case .askedForPreVotes, .askedForVotes, .stalledAsCandidate, .refusedOlderLog(_, _, _?): .election
+        case .askedForPreVotes, .askedForVotes, .stalledAsCandidate, .refusedVote(_, _, _?, _): .election
         case .repaired(let node, _, _), .sentSnapshot(_, let node): .repair(node)
         case .step, .tookSnapshot(_, _, isAsked: false), .lost(_, _, _, _, isChosen: false): .passing
         default: nil
@@ -110,7 +110,7 @@ extension News {
     var series: Series? {
         switch self {
         case .answered, .calls: .calls
-        case .won, .steppedDown, .splitVote, .campaignedInVain, .refusedOlderLog(_, _, nil), .handedOver, .elections:
+        case .won, .steppedDown, .splitVote, .campaignedInVain, .refusedVote(_, _, nil, _), .handedOver, .elections:
             .elections
         case .committed(_, _, _, _, isStep: false), .commits: .commits
         case .caughtUp: .catchUps

@@ -29,8 +29,8 @@ extension News {
         case .reached(let call, let node, .redirected(let origin), _): "\(origin) redirected \(call) to \(node)."
         case .sent(let node, _, let entry): "\(node) sent \(entry)."
         case .stored(let nodes, let entry, _): "\(nodes.inWords) stored \(entry)."
-        case .askedAgain(let node, let entry): "\(entry) was retried at the leader \(node)."
-        case .retried(let node, let entry): "\(entry) was retried, so \(node) logged it again."
+        case .askedAgain(let node, let entry): "The client sent \(entry) again, to the leader \(node)."
+        case .retried(let node, let entry): "\(entry) came again, so \(node) logged it again."
         case .committed(let node, _, let entry, let copies?, _) where copies.yes == [node]:
             "\(node) committed \(entry) with only its own copy."
         case .committed(let node, _, let entry, let copies?, _):
@@ -52,10 +52,9 @@ extension News {
             "\(node) \(hasTimedOut ? "timed out, and " : "")asked for votes in term \(term)."
         case .stalledAsCandidate(let node, let term, let disk):
             "\(node) became a candidate in term \(term), with a \(disk == .stall ? "stalled" : "faulty") disk."
-        case .refusedOlderLog(let nodes, let candidate, let term?):
-            "\(nodes.inWords) refused \(candidate) a vote in term \(term): its log was behind."
-        case .refusedOlderLog(let nodes, let candidate, nil):
-            "\(candidate) asked if it could win, but \(nodes.inWords) said no: its log was behind."
+        case .refusedVote(let nodes, let candidate, let term, let reason):
+            (term.map { "\(nodes.inWords) refused \(candidate) a vote in term \($0): " }
+                ?? "\(nodes.inWords) refused \(candidate)'s \"can I win?\": ") + reason.text(on: candidate, by: nodes)
         case .campaignedInVain(let lost): lost.text
         case .splitVote(let term): "Split vote: no one got a majority in term \(term)."
         case .won(let node, let term, []): "\(node) won term \(term)."
@@ -101,6 +100,16 @@ extension News {
         case .answered(let answer):
             [answer.line, answer.overlapped?.brief ?? "", answer.result.isAnswer ? ": " + answer.value : ""]
         default: []
+        }
+    }
+}
+
+extension News.Refusal {
+    fileprivate func text(on candidate: NodeID, by voters: NodeSet) -> String {
+        switch self {
+        case .olderTerm: "\(candidate)'s log ended in an older term."
+        case .shorterLog: "\(candidate)'s log was shorter."
+        case .hasLeader: "\(voters.count.word("it", "they")) still had a leader."
         }
     }
 }

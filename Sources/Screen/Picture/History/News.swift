@@ -51,7 +51,7 @@ package enum News: Hashable, Sendable {
     /// A candidate sends nothing until its disk has stored its own vote.
     case stalledAsCandidate(NodeID, Term, DiskCondition)
     /// The term is `nil` for a pre-vote.
-    case refusedOlderLog(NodeSet, candidate: NodeID, Term?)
+    case refusedVote(NodeSet, candidate: NodeID, Term?, Refusal)
     case campaignedInVain(LostElections)
     case splitVote(Term)
     /// `voters` doesn't include the winner.
@@ -84,6 +84,16 @@ package enum News: Hashable, Sendable {
         case redirected(by: NodeID)
     }
 
+    /// The reason why a vote or a pre-vote was refused (paper §5.4.1; thesis §9.6).
+    package enum Refusal: Hashable, Sendable {
+        /// The candidate's last entry is of an earlier term than the voter's. Its log may well be longer.
+        case olderTerm
+        /// The logs end in the same term.
+        case shorterLog
+        /// The voter leads, or has just heard from its leader.
+        case hasLeader
+    }
+
     /// The end of a call. Long keys and values are cut.
     package struct Answer: Hashable, Sendable {
         package let call: UInt64
@@ -106,7 +116,7 @@ package enum News: Hashable, Sendable {
 
     var subject: Subject? {
         switch self {
-        case .repaired(_, _, .refusedAgain): nil
+        case .repaired(_, _, .refusedAgain), .repaired(_, _, .foundConflict): nil
         case .sent, .retried, .repaired, .overwritten, .sentSnapshot, .installedSnapshot: .entries
         case .forwardedRead, .checkedLeadership, .confirmedLeader: .read
         case .askedForPreVotes, .askedForVotes, .handedOver: .votes
@@ -122,6 +132,14 @@ package enum News: Hashable, Sendable {
     var isFault: Bool { if case .fault = self { true } else { false } }
     var isOutage: Bool { if case .outage = self { true } else { false } }
     var isStep: Bool { if case .step = self { true } else { false } }
+
+    /// True for a step of the frozen clock that has changed nothing. The next line takes its place.
+    var isIdleStep: Bool {
+        switch self {
+        case .step(.got), .step(.woke), .step(.unread), .step(.sentHeartbeats): true
+        default: false
+        }
+    }
 
     /// True if a node has stopped by itself. That may happen right after any command.
     var isBreakdown: Bool {

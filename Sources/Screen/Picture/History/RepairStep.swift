@@ -11,8 +11,10 @@ package enum RepairStep: Hashable, Sendable {
     case refusedAgain(LogIndex, isMissing: Bool, isHurried: Bool)
     /// A request that passes the check is on its way, and the follower only lacks its entries.
     case sendsMissing(Range<LogIndex>)
-    /// The same, but these entries of the follower must go. `after` is the entry that the request compares.
-    case findsConflict(Range<LogIndex>, after: LogIndex)
+    /// The same, but the follower has other entries at some of these indices.
+    case sendsOthers(Range<LogIndex>)
+    /// The follower has compared the request with its log, and has found the first difference at this index.
+    case foundConflict(LogIndex)
 
     /// How far the leader has gone back, and why.
     package enum Stride: Hashable, Sendable {
@@ -32,7 +34,7 @@ package enum RepairStep: Hashable, Sendable {
     var isRefusal: Bool {
         switch self {
         case .refused, .wentBack, .refusedAgain: true
-        case .sendsMissing, .findsConflict: false
+        case .sendsMissing, .sendsOthers, .foundConflict: false
         }
     }
 
@@ -58,11 +60,13 @@ package enum RepairStep: Hashable, Sendable {
             let step = index > LogIndex(1) ? "tried entry \(index.previous) next" : "went back to the start"
             return "\(node) said no again: \(reason). \(leader) \(step)."
         case .sendsMissing(let entries):
-            let match = entries.lowerBound > LogIndex(1) ? " Entry \(entries.lowerBound.previous) matched." : ""
-            return "\(leader) sent \(entries.inWords), which \(node) lacked.\(match)"
-        case .findsConflict(let entries, let previous):
-            let match = previous > .zero ? "Entry \(previous) matched, but " : ""
-            return "\(match)\(node)'s entry \(entries.lowerBound) conflicted with \(leader)'s."
+            return "\(leader) sent \(entries.inWords), which \(node) lacked."
+        case .sendsOthers(let entries):
+            let place = entries.lowerBound > LogIndex(1) ? ", to go after entry \(entries.lowerBound.previous)" : ""
+            return "\(leader) sent \(node) its \(entries.inWords)\(place)."
+        case .foundConflict(let index):
+            let match = index > LogIndex(1) ? "Entry \(index.previous) matched, but " : ""
+            return "\(match)\(node)'s entry \(index) conflicted with \(leader)'s."
         }
     }
 }

@@ -58,7 +58,14 @@ extension Reporter {
             message.term == position.term, message.match ?? .zero >= position.index, !followers.contains(message.from)
         else { return [] }
         latestWrite?.followers.insert(message.from)
-        return [.stored(followers.with(message.from), name, leader: message.to)]
+        if let copies = latestCopies, !followers.isEmpty, state.now - copies.at <= Reporter.mergedTimeMax {
+            latestCopies?.followers.insert(message.from)
+            return [.stored(copies.followers.with(message.from), name, leader: message.to)]
+        }
+        // A late copy matters only while the write waits for it.
+        guard followers.isEmpty || state[message.to]?.commit ?? .zero < position.index else { return [] }
+        latestCopies = ([message.from], state.now)
+        return [.stored([message.from], name, leader: message.to)]
     }
 
     /// Returns the news that a leader has committed the last entry of a change of members.

@@ -17,7 +17,7 @@ extension Reporter {
             return campaigns.decide(term, winner: nil) + [.splitVote(term)]
         case .raft(.voteCast(let cast)) where !cast.isGranted && state.members.contains(node.id):
             campaigns.addRefusal(cast, by: node.id, among: state[cast.candidate]?.members ?? state.members)
-            return cast.reason == .newerLog ? news(ofRefusal: cast, by: node.id, state) : []
+            return news(ofRefusal: cast, by: node.id, state)
         case .raft(.transfer(let step)) where step.stage == .timeoutNowSent:
             return isNew(.transfer, in: state) ? [.handedOver(node.id, to: step.target)] : []
         case .raft(.transfer(let step)) where step.stage == .cancelled:
@@ -26,17 +26,20 @@ extension Reporter {
         }
     }
 
-    /// The first refusal of an older log gets a line, to which the others of the same election are added.
+    /// The first refusal for a reason gets a line, to which the others of the same election are added.
     private mutating func news(ofRefusal cast: VoteCast, by voter: NodeID, _ state: ClusterState) -> [News] {
+        guard let reason = News.Refusal(cast) else { return [] }
+        let topic = Topic.refusal(cast.candidate, reason, isPreVote: cast.isPreVote)
         let term = cast.isPreVote ? nil : cast.forTerm
-        var refusers: NodeSet = [voter]
-        if !isNew(.refusal(cast.candidate, isPreVote: cast.isPreVote), in: state) {
-            guard case .refusedOlderLog(let others, _, term)? = refusalLines[cast.candidate], !others.contains(voter)
+        var (refusers, time): (NodeSet, Instant) = ([voter], state.now)
+        if !isNew(topic, in: state) {
+            guard let line = refusalLines[topic], case .refusedVote(let others, _, term, _) = line.news,
+                !others.contains(voter), state.now - line.at <= Reporter.mergedTimeMax
             else { return [] }
-            refusers = others.with(voter)
+            (refusers, time) = (others.with(voter), line.at)
         }
-        let news = News.refusedOlderLog(refusers, candidate: cast.candidate, term)
-        refusalLines[cast.candidate] = news
+        let news = News.refusedVote(refusers, candidate: cast.candidate, term, reason)
+        refusalLines[topic] = (news, time)
         return [news]
     }
 
@@ -79,6 +82,17 @@ extension Reporter {
         guard isNew(.election, in: state) else { return false }
         election = term
         return true
+    }
+}
+
+extension News.Refusal {
+    /// Returns `nil` for a reason that the line of the lost election covers.
+    fileprivate init?(_ cast: VoteCast) {
+        switch cast.reason {
+        case .newerLog: self = cast.last.term < cast.own.term ? .olderTerm : .shorterLog
+        case .leaderAlive where cast.isPreVote && cast.leader != nil: self = .hasLeader
+        default: return nil
+        }
     }
 }
 

@@ -13,7 +13,7 @@ extension Reporter {
         /// The number of times that the leader has gone back.
         var steps = 0
         var isRefusalReported = false
-        var isMatchReported = false
+        var isRequestReported = false
     }
 
     /// The number of refusals that get time to be read.
@@ -27,7 +27,7 @@ extension Reporter {
             return news(in: rejected, of: node, state)
         case .raft(.progressed(let progress)): return news(in: progress, of: node, state)
         case .raft(.truncated(let truncated)) where truncated.wanted ?? truncated.had != truncated.had:
-            return removalNews(truncated, on: node, calls)
+            return comparison(before: truncated, on: node.id, state) + removalNews(truncated, on: node, calls)
         case .raft(.appended(let appended)) where isBehind(node.id):
             let end = appended.first.advanced(by: appended.entries.count)
             guard let leader = state.leader, node.leader == leader.id, leader.id != node.id, end > leader.log.last
@@ -38,7 +38,7 @@ extension Reporter {
         }
     }
 
-    /// Returns the news in a request that passes the consistency check after a conflict or a gap.
+    /// Returns the news in a request that will pass the consistency check after a conflict or a gap.
     mutating func repairNews(in request: RecordedMessage, _ state: ClusterState) -> [News] {
         guard request.kind == .append, !request.isHeartbeat, let previous = request.previous?.index,
             let leader = state[request.from], let node = state[request.to], node.log.wouldChange(by: request)
@@ -48,10 +48,16 @@ extension Reporter {
         let isOld = previous < leader.commit || request.entries?.first?.term != leader.term
         guard removed != nil || (isOld || refusals[node.id] != nil) && previous == node.log.last else { return [] }
         if state.isRepairing(node, leader) { laggards.insert(node.id) }
-        guard follow(node, of: leader, state), repair?.isMatchReported == false else { return [] }
-        repair?.isMatchReported = true
-        let step: RepairStep = removed.map { .findsConflict($0, after: previous) } ?? .sendsMissing(request.entryRange)
+        guard follow(node, of: leader, state), repair?.isRequestReported == false else { return [] }
+        repair?.isRequestReported = true
+        let step: RepairStep = removed == nil ? .sendsMissing(request.entryRange) : .sendsOthers(request.entryRange)
         return [.repaired(node.id, by: leader.id, step)]
+    }
+
+    /// Returns the news of the comparison that makes a follower remove entries, if its repair is being reported.
+    private func comparison(before removal: Truncated, on node: NodeID, _ state: ClusterState) -> [News] {
+        guard let repair = currentRepair(in: state), repair.follower == node, state.keepsAllRules else { return [] }
+        return [.repaired(node, by: repair.leader, .foundConflict(removal.first))]
     }
 
     private mutating func news(in rejected: AppendRejected, of node: NodeState, _ state: ClusterState) -> [News] {

@@ -8,7 +8,7 @@ struct Reporter: Sendable {
     /// Something that may repeat.
     enum Topic: Hashable, Sendable {
         case hopelessElection, hopelessPreVote, transfer, noop
-        case refusal(NodeID, isPreVote: Bool)
+        case refusal(NodeID, News.Refusal, isPreVote: Bool)
         /// The beginning of an election, and the parts of the election of one term.
         case election, preVote(Term), firstCandidate(Term), rival(Term), splitVote(Term)
         case loss(String)
@@ -36,8 +36,8 @@ struct Reporter: Sendable {
     /// The nodes whose votes each candidate has counted.
     var voters: [NodeID: NodeSet] = [:]
     var campaigns = Campaigns()
-    /// The latest news that each candidate's log was refused.
-    var refusalLines: [NodeID: News] = [:]
+    /// The latest news on each topic of refused votes, and the time of its line.
+    var refusalLines: [Topic: (news: News, at: Instant)] = [:]
     /// The term of the election that is being reported.
     var election: Term?
     /// The term of the latest leader, and its log when it won.
@@ -46,6 +46,8 @@ struct Reporter: Sendable {
     var unsent: (position: LogPosition, name: String)?
     /// The latest write that a leader has sent, and the followers that have confirmed it.
     var latestWrite: (position: LogPosition, name: String, followers: NodeSet)?
+    /// The followers in the latest line on that write's copies, and the time of the first.
+    var latestCopies: (followers: NodeSet, at: Instant)?
     /// The number of commands, steps and unprompted faults so far.
     var cause = 0
     /// The number of the cause of the latest fault.
@@ -64,6 +66,9 @@ struct Reporter: Sendable {
     var laggards = NodeSet()
     /// The last entry on any disk before the first election.
     private(set) var inherited = LogIndex.zero
+
+    /// A node that is later than this isn't added to the line of the first one, whose time would hide its delay.
+    static let mergedTimeMax = Interval.milliseconds(25)
 
     /// The number of election timeouts without a repeat after which a topic is new again.
     private static let memory: Int64 = 4
@@ -122,11 +127,7 @@ struct Reporter: Sendable {
         case .returned(let answer): return news(in: answer, state, recent)
         case .sent(let sent) where !isLoaded:
             let message = sent.message
-            // The steps of a repair are reported when the request is sent, so it must be about to arrive.
-            let link = state.link(from: message.from, to: message.to)
-            let isDoubtful = LinkTrouble.allCases.contains { recent.linkQuality.has($0, link) }
-            let steps = repairNews(in: message, state)
-            return callNews(in: message, state, calls) + (isDoubtful ? [] : steps)
+            return callNews(in: message, state, calls) + repairNews(in: message, state)
                 + snapshotNews(in: message, state)
         case .sent(let sent) where latestWrite != nil: return callNews(in: sent.message, state, calls)
         case .node(let id, let term, let event):
@@ -164,7 +165,7 @@ struct Reporter: Sendable {
 
 extension CommandDone {
     /// False for the commands of clients and of the clock, and for those that act on single messages.
-    var changesCluster: Bool {
+    package var changesCluster: Bool {
         guard let command else { return false }
         if command.isFault || command.isRepair || command.name == .snapshot { return true }
         return !command.name.traits.isSubset(of: [.changesClock, .mayHarm])

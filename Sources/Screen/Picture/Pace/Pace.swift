@@ -101,7 +101,7 @@ package struct Pace: Sendable {
     }
 
     /// Keeps the slow motion for the messages of earlier news, without telling it again.
-    package mutating func follow(_ lines: [History.Line]) {
+    package mutating func follow(_ lines: some Sequence<History.Line>) {
         for line in lines {
             if let subject = line.news.subject { followed[subject] = line.at }
         }

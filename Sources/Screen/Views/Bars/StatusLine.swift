@@ -92,8 +92,12 @@ package struct StatusLine: View {
         let pill = Style.plain.filled
         if moment.isPast {
             let key = (moment.hasConsole ? ActionID.close.key + " " : "") + moment.keyToPresent
-            let time = Item.pill("PAST \(now.historyTime)", pill, .useful)
-            return [time.shortening(to: .pill("PAST", pill, .essential)), .words("\(key): now", .usual)]
+            let sign = moment.run.isPlaying ? " ►" : ""
+            let time = Item.pill("PAST \(now.historyTime)" + sign, pill, .useful)
+            let remark: Item =
+                moment.run.isPlaying
+                ? .words(RateText.text(of: moment.shownSpeed.rate) + "×", .useful) : .words("\(key): now", .usual)
+            return [time.shortening(to: .pill("PAST" + sign, pill, .essential)), remark]
         }
         guard clusterState.rate == 0 else {
             if let task = moment.activity.task { return [.words(task.clockWord, .vital)] }
@@ -114,17 +118,21 @@ package struct StatusLine: View {
     private var setup: [Item] {
         let whatIf = moment.run.isWhatIf ? [Item.pill("WHAT IF", .plain.filled, .essential)] : []
         guard !isOwnView else { return whatIf }
-        let isPaper = clusterState.shows(.settings) && clusterState.settings?.mode == .paper
         let notes: [(text: String?, priority: Item.Priority)] = [
             (audit.isMidway ? "WATCHED" : nil, .optional),
             (clusterState.began?.engine, .minor),
             (moment.canBranch && !moment.run.isWhatIf ? "SIMULATED" : nil, .minor),
             (moment.display.asciiReason.map { "ASCII: \($0)" }, .usual),
         ]
-        var mode = Item.words("paper mode", isInCourse ? .optional : .minor)
-        if !isInCourse { mode = mode.shortening(to: .words("paper", .useful)) }
-        return notes.compactMap { note in note.text.map { Item.words($0, note.priority) } } + (isPaper ? [mode] : [])
-            + whatIf
+        return notes.compactMap { note in note.text.map { Item.words($0, note.priority) } } + extensions + whatIf
+    }
+
+    /// The mark of PreVote and CheckQuorum. A lesson or a task has chosen them itself, and names them if they matter.
+    private var extensions: [Item] {
+        guard clusterState.shows(.settings), !isInCourse, let settings = clusterState.settings else { return [] }
+        let names = ["PreVote", "CheckQuorum"].filter { settings.options.contains($0.lowercased()) }
+        guard let first = names.first else { return [] }
+        return [.words(names.count > 1 ? "extensions" : first, .minor)]
     }
 
     var isInCourse: Bool { isScript || moment.activity.isTask }

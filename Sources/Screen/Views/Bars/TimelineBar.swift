@@ -45,7 +45,7 @@ package struct TimelineBar: View {
         }
         drawMarks(moment.run.chronicle.bar.marks.filter { $0.at >= first }, bands, axis, row: row, on: &canvas)
         guard let past = moment.run.past else { return }
-        let here = axis.column(of: past.clusterState.now)
+        let here = axis.column(of: past.now)
         canvas.restyle(row: row, columns: here..<here + 1) { $0 = Style(.plain, isBold: true).filled }
     }
 

@@ -16,7 +16,10 @@ extension Board {
         else {
             return nil
         }
-        let logs = words.dropFirst(8).prefix { $0 != "#" }
+        var logs = words.dropFirst(8).prefix { $0 != "#" }
+        // A shell needs quotes around all rows, and users copy such a line.
+        let parts = logs.split(separator: "\"").filter { !$0.allSatisfy { $0.isWhitespace } }
+        if parts.count == 1, logs.contains(":") { logs = parts[0] }
         guard logs.contains(where: { !$0.isWhitespace }) else { return nil }
         do throws(BoardError) {
             try self.init(parsing: String(logs))

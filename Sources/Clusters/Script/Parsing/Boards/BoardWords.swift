@@ -17,18 +17,23 @@ struct BoardWords {
             rest = rest.dropFirst(2)
         }
         if isRow { rest = BoardWords.withPlainName(rest) }
-        // A name may have several words, as in `Follower 1:`.
-        let name = rest.prefix { $0.isLetter || $0.isNumber || $0 == " " }
-        if name.first?.isLetter == true, name.split(separator: " ").count == 2, rest.dropFirst(name.count).first == ":"
-        {
-            rest = name.filter { $0 != " " } + rest.dropFirst(name.count)
-        }
+        rest = BoardWords.joiningName(rest)
         split(rest)
         if isRow, let first = all.first, !first.contains("="), !first.hasSuffix(":"), BoardWords.isLabel(first + ":"),
             first.first?.isLetter == true
         {
             all[0] += ":"
         }
+    }
+
+    /// Makes one word of a name such as `Follower 1:`. A word before a whole name, as in `logs S1:`, is no part of it.
+    private static func joiningName(_ row: Substring) -> Substring {
+        let name = row.prefix { $0.isLetter || $0.isNumber || $0 == " " }
+        let (words, rest) = (name.split(separator: " "), row.dropFirst(name.count))
+        guard name.first?.isLetter == true, words.count == 2, rest.first == ":" else { return row }
+        if ["log", "logs"].contains(words[0].lowercased()), words[1].first?.isLetter == true { return words[1] + rest }
+        guard isLabel(String(words[1])) else { return words[0] + words[1] + rest }
+        return ["server", "node", "follower"].contains(words[0].lowercased()) ? words[1] + rest : row
     }
 
     /// Rewrites `A = 1 2` as `A: 1 2`, and `A (down): 1 2` as `A: 1 2 down`.
