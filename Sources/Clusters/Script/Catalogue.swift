@@ -217,7 +217,7 @@ extension CommandName {
         case .option:
             [
                 "option prevote|checkquorum|noop|lease on|off":
-                    "Switch an extension of the protocol. All are on, except lease.",
+                    "Switch an extension of the protocol.",
                 "option stay-candidate on|off":
                     "Keep a refused candidate a candidate, as in the paper's Figure 4. Off by default.",
                 "option back-by-one on|off":
@@ -279,7 +279,7 @@ extension PromptName {
                 "summary FILE.html": "Save that as a web page, with a picture of each step.",
             ]
         case .why: ["why": "Show what led to the last event."]
-        case .back: ["back [COUNT]": "Go back in time by one event, or by COUNT."]
+        case .back: ["back [COUNT]": "Go back in time as Left does, once or COUNT times."]
         case .live: ["live": "Return to the present."]
         case .screenshot: ["screenshot FILE": "Save the screen as text, or as a picture if FILE ends in .svg."]
         case .save: ["save FILE": "Save what was done as a script, which raft-tui run plays again."]

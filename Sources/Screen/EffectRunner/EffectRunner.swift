@@ -123,7 +123,7 @@ extension EffectRunner {
             // Nodes that wait for a lesson's script after each turn wouldn't settle.
             guard let cluster = stage.cluster, !cluster.holdsTurns else { return }
             settle()
-            guard let timeline else { return }
+            guard cluster.isSettled, let timeline else { return }
             let isMidTurn = cluster.nextEvent.map(timeline.isContinued) ?? false
             if timeline.lastChange != before, !isMidTurn { return }
         }

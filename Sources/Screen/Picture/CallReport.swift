@@ -98,7 +98,7 @@ package struct CallReport: Hashable, Sendable {
         let tally = state.copies(of: entry.index, knownTo: leader)
         let count = tally.yes.count
         guard count > 0 || leader.disk != .ok else { return "\(leader.id) writes entry \(entry.index) to its disk" }
-        let copies = tally.copiesInWords + (recent.retries.contains(entry) ? " of the repeat" : "")
+        let copies = tally.copiesInWords + (recent.retries.contains(entry) ? " of the retry" : "")
         let end = isCutOff ? "and \(lack(of: leader))" : "and needs \(tally.needInWords)"
         return "\(leader.id) knows of \(copies), \(end)"
     }
@@ -111,7 +111,7 @@ extension NodeState {
         let again = (1...16).map { entry.index.advanced(by: $0) }.first { index in
             log.entry(at: index)?.command.map { $0.client == first.client && $0.sequence == first.sequence } ?? false
         }
-        return again.map { "; entry \($0) has the same write again" } ?? ""
+        return again.map { "; entry \($0) is a retry" } ?? ""
     }
 }
 

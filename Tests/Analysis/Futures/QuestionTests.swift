@@ -62,7 +62,7 @@ struct QuestionTests {
             "'1 1 2' '' \"1\" down=3", "- Alice: 1 1 2\n- Bob:\n- Carol: 1\ndown=carol", "• (1, 1, 2)\n• -\n• 1 down",
             "a 1 1 2\nb\nc 1\ndown=c", "S0: 1 1 2 S1: S2: 1 down=S2", "1. {1 1 2}\n2. {}\n3. {1} down",
             "| n1 | 1 | 1 | 2 | n2 n3\t1 down", "S1 (candidate): 1 1 2\nS2 (Follower):\nS3 (crashed): 1",
-            "A = [1,1,2]\nB = []\nC = [1]\ndown=C",
+            "A = [1,1,2]\nB = []\nC = [1]\ndown=C", "logs S1: 1 1 2 S2: S3: 1 down=S3",
         ])
     func forms(text: String) throws { #expect(try Board(parsing: text).line == "futures 1,1,2 - 1 down=3") }
 
@@ -78,6 +78,7 @@ struct QuestionTests {
             "", "1,,2 1", "0 1", "100 1", "S1: 1 S3: 1", "1 1 down=3", "1 1 terms=1", "1 2 first=5", "1 S1: 1",
             "index: 1 S1: 1", "S1: 1 terms: 2", "1 1 down=1 2", "1 1 down 2", "1,2, 1", "a: 1\n1\n1",
             "S0: 1 S1: 1 down=1", "S1 (old): 1\nS2: 1", "a (term 3): 1\nb: 1", "S1 (leader): 1 S2: 1",
+            "board S1: 1 S2: 1",
         ])
     func refusals(text: String) { #expect(throws: BoardError.self) { try Board(parsing: text) } }
 

@@ -259,9 +259,8 @@ struct DashboardInTmux {
         try tmux.type("y")
         try tmux.wait("three nodes") { !$0.contains("n4") && $0.contains("LEADER") && !$0.contains("kept←") }
         try tmux.type("=", until: "x←1▌")
-        try tmux.type("||", until: "In paper mode")
-        try tmux.type("HM")
-        try tmux.wait("one cluster") { $0.contains("heard n1 n2┃n3") && !$0.contains("majority") }
+        try tmux.type("R", until: "PAST")
+        try tmux.wait("the present") { !$0.contains("PAST") }
         try tmux.type("||", until: "replaced leader")
         try tmux.type("rr")
         try tmux.wait("empty disks") { $0.contains("LEADER") && !$0.contains("x←1▌") }

@@ -60,13 +60,13 @@ struct SlipsInTmux {
     func resume(arguments: String) throws {
         try startAndWrite(arguments)
         try tmux.type(":kill 5\n:isolate 4\n", until: "no majority")
-        try tmux.type("M", until: " paper")
+        try tmux.type("M", until: "CheckQuorum were switched on")
         try tmux.type("q", until: "To continue where you were")
         let file = tmux.homePath + "/state/raft-tui/runs/1.json"
         #expect(try FileManager.default.attributesOfItem(atPath: file)[.posixPermissions] as? Int == 0o600)
         try tmux.shell("cd /; \(Program.path) --resume")
         try tmux.wait { screen in
-            ["│       7", "n5 down", "H heal", " paper", "> console"].allSatisfy(screen.contains)
+            ["│       7", "n5 down", "H heal", " extensions", "> console"].allSatisfy(screen.contains)
         }
         try tmux.type(">", until: "> set mine 7")
     }

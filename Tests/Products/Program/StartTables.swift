@@ -32,9 +32,10 @@ enum StartTables {
         server.settings.timing.electionTimeout = timing.electionTimeout.range
         let presented = Start(addedLatency: ClusterTiming.standard.latency)
         let starts: KeyValuePairs<String, Start> = [
-            "`raft-tui`": try Start(dashboard: []),
-            "`raft-tui --paper`, and Play in a browser": try Start(dashboard: ["--paper"]),
-            "`raft-tui` with `--speed`, `--http` or `--plain`": try Start(dashboard: ["--plain"]),
+            "`raft-tui`, and Play in a browser": try Start(dashboard: []),
+            "`raft-tui --no-paper`": try Start(dashboard: ["--no-paper"]),
+            "`raft-tui --speed 1`": try Start(dashboard: ["--speed", "1"]),
+            "`raft-tui` with `--http` or `--plain`": try Start(dashboard: ["--plain"]),
             "a lesson, and `play`": presented,
             "`run` and `grade`": Start(),
             "a task on the screen": try Start().after(

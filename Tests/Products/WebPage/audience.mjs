@@ -24,9 +24,6 @@ await test('a phone shows the tally of copies beside a new entry with a long key
   const tab = await browser.open(room.address, phone)
   room.press('Escape')
   const [, leader] = await room.sees(/★ leader n(\d).*commit 1/)
-  // In paper mode, a leader without followers stays, and so does its tally.
-  room.press('M')
-  await room.sees(/paper mode/)
   for (const node of '12345'.replace(leader, '')) room.command(`kill n${node}`)
   await tab.sees(/Nothing can commit/)
   room.command('set user:42 alice')

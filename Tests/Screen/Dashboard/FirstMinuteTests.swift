@@ -55,20 +55,10 @@ struct FirstMinuteTests {
         #expect(stage.press(.escape).isEmpty && !stage.screen.contains("majority"))
     }
 
-    @Test("when CheckQuorum deposes a leader behind a wall, the screen offers M as soon as its keys would work")
+    @Test("the help offers M, which switches all four options of the extensions")
     func checkQuorum() {
         var stage = stage(3, leader: 1)
-        for other in 2...3 {
-            stage.emit(.link(1, other, isCut: true))
-            stage.emit(.link(other, 1, isCut: true))
-        }
         #expect(Surface.help.buttons(at: stage.model.moment).contains { $0.name == "M" })
-        for _ in 0..<20 where stage.model.present.leader != nil {
-            stage.act { $0.passDeadline(of: NodeID(1)) { _ in false } }
-        }
-        #expect(!stage.screen.contains("In paper mode"))
-        stage.act { $0.elect(NodeID(2)) }
-        #expect(stage.screen.contains("In paper mode, n1 would have stayed leader. For two leaders, press M | |"))
         #expect(
             commands(stage.type("M")) == [
                 "option prevote off", "option checkquorum off", "option stay-candidate on", "option back-by-one on",

@@ -120,7 +120,7 @@ struct LookingBackTests {
         #expect(try #require(stage.model.present[NodeID(1)]).commit > #require(commit))
     }
 
-    @Test("in the past, keys and commands ask for a branch, but those of the clock act on the present")
+    @Test("in the past, keys and commands ask for a branch, and those of the clock leave the present alone")
     func untouchable() {
         var stage = stage()
         stage.press(.left)
@@ -137,9 +137,8 @@ struct LookingBackTests {
         #expect(stage.type("r") == [] && stage.screen.contains(Run.pastNotice.asTitle))
         stage.type(":kill 1")
         #expect(!stage.press(.enter).contains(.perform(.nodes(.kill, [.node(NodeID(1))]))))
-        #expect(stage.type(" ") == [.perform(.freeze)])
-        let third = 1.0 / 3
-        #expect(stage.type("]") == [.perform(.speed(third))])
+        #expect(stage.type(" ]") == [] && stage.model.run.isPlaying)
+        #expect(stage.model.moment.shownSpeed.rate > stage.model.speed.rate)
         stage.press(.end)
         #expect(stage.type("x") == [.perform(.nodes(.kill, [.node(NodeID(1))]))])
     }

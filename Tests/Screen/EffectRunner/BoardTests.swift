@@ -1,3 +1,6 @@
+import ScreenSupport
+import Lessons
+import ClusterControl
 import Canvas
 import Dashboard
 import EffectRunner
@@ -83,6 +86,26 @@ struct BoardTests {
         #expect(session.screen.contains("n1 S1"))
         session.type("O")
         #expect(session.screen.contains(/index +10 +11 +12 +13\s/), "\(session.screen)")
+    }
+
+    @Test(
+        "logs at the prompt keep their names after logs, and in quotes",
+        arguments: ["logs S1: 5 6 7 S2: 5 8", "Server S1: 5 6 7 S2: 5 8", "futures \"S1: 5 6 7 S2: 5 8\""])
+    func guessed(line: String) throws {
+        guard case .futures(let board)? = try PromptLine(parsing: line, nodes: 5) else { throw CommandError(line) }
+        #expect(board.rows.map(\.name) == ["S1", "S2"] && board.logs.map(\.count) == [3, 2])
+    }
+
+    @Test("figure 7 at the prompt is that lesson", arguments: ["figure 7", "Fig. 7"])
+    func figure(line: String) throws {
+        #expect(try PromptLine(parsing: line, nodes: 5) == .lesson("figure-7"))
+    }
+
+    @Test("a short log keeps a command in sight, and older skipped retries give it their room")
+    func shortLog() {
+        let session = SimulatedSession(nodes: 3)
+        session.command("incr c 1", "incr c 1 retry", "incr c 1 retry", "incr c 1 retry")
+        #expect(session.model.screen.pane(.logs).contains(/t1 c\+1.*retry: skipped/), "\(session.screen)")
     }
 
     @Test("Ongaro 14: both followers get entry 5, and one of them refuses")

@@ -26,7 +26,7 @@ struct CalmTests {
             for _ in 1...15 {
                 session.wait(1)
                 let rows = session.screen.split(separator: "\n", omittingEmptySubsequences: false)
-                for part in parts + (size.columns >= 120 ? ["Space freeze", "Left go back"] : []) {
+                for part in parts + (size.columns >= 120 ? ["Space freeze", "R again"] : []) {
                     let row = rows.firstIndex { $0.contains(part) }
                     let column = row.flatMap { row in
                         rows[row].firstRange(of: part).map { rows[row][..<$0.lowerBound].count }
@@ -42,12 +42,12 @@ struct CalmTests {
     @Test("a hint leaves the history its rows, and goes by itself", .long)
     func hint() {
         let session = SimulatedSession(isPaced: true)
-        session.type("X", every: 15)
-        session.type("H", every: 0.5)
+        session.type("=", every: 10)
+        session.type("M", every: 0.5)
         let rows = session.screen.split(separator: "\n").suffix(4)
-        #expect(rows.first?.hasPrefix(" No link is cut") == true && rows.count { $0.contains(/^ \d\.\d\d\s/) } == 2)
+        #expect(rows.first?.hasPrefix(" Now on:") == true && rows.count { $0.contains(/^ \d\.\d\d\s/) } == 2)
         session.wait(12)
-        #expect(!session.screen.contains("No link is cut") && session.screen.contains("History"))
+        #expect(!session.screen.contains("Now on:") && session.screen.contains("History"))
     }
 
     @Test("no line of the history is cut off", .long, arguments: [40, 60, 80])

@@ -173,7 +173,7 @@ struct ChartTests {
         session.command("load 400/s")
         session.type("X", every: 1)
         session.press(.left)
-        #expect(session.screen.contains("Space freezes it"), "\(session.screen)")
+        #expect(session.screen.contains(":freeze freezes it"), "\(session.screen)")
         session.wait(atMost: 120) { session.model.run.chronicle.timeline.startIndex > session.model.run.shownIndex }
         session.press(.right)
         #expect(session.screen.contains("no longer kept"), "\(session.screen)")

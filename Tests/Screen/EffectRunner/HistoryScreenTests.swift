@@ -61,7 +61,7 @@ struct HistoryScreenTests {
     @Test("a key shows the lines that were waiting, and discards none")
     func keyDuringQueue() {
         let session = session()
-        session.command("cut 2>1 3>1 4>1")
+        session.command("option checkquorum on", "cut 2>1 3>1 4>1")
         session.wait { session.present.leader == nil }
         session.type(":set y 9\n", every: 0.02)
         #expect(session.model.moment.historyLines.contains("The leader n1 stepped down: no majority answered in time."))

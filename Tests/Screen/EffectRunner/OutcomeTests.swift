@@ -68,7 +68,8 @@ struct OutcomeTests {
         session.wait(1)
         let history = session.model.moment.history.lines.map(\.news.text)
         #expect(
-            history.contains { $0.hasPrefix("The first c+1 didn't survive. Its retry was committed") }, "\(history)")
+            history.contains { $0.hasPrefix("The first c+1 didn't survive. It was sent again, and committed") },
+            "\(history)")
         #expect(!session.model.run.console.entries.contains { $0.detail.contains("overlapped") })
     }
 

@@ -105,7 +105,7 @@ struct PaneTests {
         let moment = session.model.run.now
         for key in [Key.tab, .home, .end] { session.press(key) }
         #expect(
-            session.model.screen.pane(.logs).contains("k30←v30") && !session.screen.contains("Right forward"),
+            session.model.screen.pane(.logs).contains("k30←v30") && !session.screen.contains("Right ahead"),
             "\(session.screen)")
         for key in [Key.tab, .character("+"), .end] { session.press(key) }
         #expect(session.model.screen.pane(.store).contains("›k9 "), "\(session.screen)")

@@ -32,10 +32,14 @@ struct PlayingTests {
         var random = Generator(seed: seed)
         let session = SimulatedSession(seed: seed, nodes: seed.isMultiple(of: 2) ? 3 : 5)
         for _ in 1...4 {
-            session.type(try #require(["=", "=", "X", "||", "H", "M", "t", "x"].randomElement(using: &random)))
+            let node = Int.random(in: 1...3, using: &random)
+            let lines = [
+                "set x \(node) &", "kill leader", "isolate \(node)", "heal", "timeout \(node)", "pause \(node)",
+            ]
+            session.type(":\(try #require(lines.randomElement(using: &random)))\n")
             session.wait(Double.random(in: 0.01...0.2, using: &random))
         }
-        session.type(" ")
+        session.type(" ", every: 0.1)
         let present = Sight(session.model.run)
         let end = session.model.run.shownIndex
         session.model.run.showMoment(after: Int.random(in: 0..<end, using: &random))
@@ -58,7 +62,7 @@ struct PlayingTests {
     @Test("R plays the leader's death at the automatic pace, up to the moment at which it was pressed", .long)
     func again() {
         let session = SimulatedSession(isPaced: true)
-        session.type("=", every: 8)
+        session.type("=", every: 12)
         func secondsUntilVictory() -> Double {
             let start = session.time
             session.wait(atMost: 60) { session.model.screen.pane(.history).contains("won term 2") }
@@ -104,11 +108,11 @@ struct PlayingTests {
     func whatIf() {
         let session = SimulatedSession(nodes: 3)
         session.type("=", every: 0.3)
-        session.type("R", every: 0.1)
+        session.type("R", every: 0.02)
         let time = session.model.run.now
-        session.type("t")
+        session.type("X")
         #expect(session.model.run.whatIfStart?.now == time && !session.model.moment.isPast)
-        session.type("qq")
+        session.type("qq", every: 0.5)
         #expect(session.model.run.now == time && !session.model.run.isPlaying && !session.model.run.isWhatIf)
     }
 

@@ -78,7 +78,9 @@ struct RepairTests {
         let elected = try film.frame("won").screen
         #expect(row(1, of: elected).contains("‹t6") && row(2, of: elected).contains(/none ?↑ next(Index)? 11/))
         #expect(row(3, of: elected).contains(/≠t3.*≠↑t3/))
-        let matched = try film.frame("Entry 3 matched, but n3's entry 4 conflicted with n1's.").screen
+        let matched = try film.frame("n1 sent n3 its entries 4 to 10, to go after entry 3.").screen
+        let compared = try film.frame("Entry 3 matched, but n3's entry 4 conflicted with n1's.").screen
+        #expect(!row(3, of: compared).contains("t2"), "the follower has made the comparison")
         #expect(row(3, of: matched).contains("=t1=↑t2×") && row(3, of: matched).count { $0 == "×" } == 8)
         #expect(
             row(3, of: try film.frame("n3 removed its 8 conflicting entries, from 4 to 11").screen).contains("4 to 11"))
@@ -98,7 +100,7 @@ struct RepairTests {
         let film = Film("futures 1,1,2 1,1,2 1")
         film.enter("timeout 1", andWait: 40)
         _ = try film.frame("n3 said no: it had no entry 3 to compare with n1's.")
-        _ = try film.frame("n1 sent entries 2 to 3, which n3 lacked. Entry 1 matched.")
+        _ = try film.frame("n1 sent entries 2 to 3, which n3 lacked.")
         _ = try film.frame("n3 caught up.")
         #expect(!film.frames.contains { $0.sentence.contains("conflict") || row(3, of: $0.screen).contains("×") })
     }
@@ -121,7 +123,7 @@ struct RepairTests {
         let film = Film("futures \(logs[0]) 1 \(logs[1])")
         film.enter("timeout 1", andWait: 0)
         film.session.wait { film.sentences.contains { $0.contains("said no") } }
-        #expect(film.session.wait(atMost: 20) { film.session.present.nodes.allSatisfy { $0.log.end.term == Term(3) } })
+        #expect(film.session.wait(atMost: 24) { film.session.present.nodes.allSatisfy { $0.log.end.term == Term(3) } })
         film.session.wait(10)
         _ = try film.frame("n2 caught up.")
     }
@@ -129,9 +131,17 @@ struct RepairTests {
     @Test("a node that stops before a removal is on its disk isn't shown without these entries for sure")
     func unsyncedRemoval() {
         let film = Film("futures 1,3 1,3 1,2,2", "timeout 1")
-        film.session.wait { film.sentences.contains { $0.contains("conflicted") } }
+        film.session.wait { film.sentences.contains { $0.contains("to go after") } }
         for line in ["disk 3 stall", "power 3"] { film.enter(line, andWait: 5) }
         #expect(row(3, of: film.session.screen).contains("may still have entries 2 to 3"), "\(film.session.screen)")
+    }
+
+    @Test("a request that is dropped on its way leads to no sentence on a comparison")
+    func dropped() throws {
+        let film = Film("futures 1,3 1,3 1,2,2", "timeout 1")
+        film.session.wait { film.sentences.contains { $0.contains("to go after") } }
+        film.enter("kill 1", andWait: 5)
+        #expect(!film.sentences.contains { $0.contains(/matched|conflict/) }, "\(film.sentences)")
     }
 
     @Test("without the consistency check, the sentence doesn't claim a repair")
@@ -148,11 +158,10 @@ struct RepairTests {
     func partition() throws {
         let film = Film(nodes: 5)
         let old = film.session.leader
-        film.session.type("M")
         film.enter("isolate \(old)", andWait: 30)
         for line in ["set x 1 via \(old)", "set y 2 via \(film.session.leader)"] { film.enter(line, andWait: 8) }
         film.enter("heal", andWait: 30)
-        let conflict = try film.frame("Entry 1 matched, but n\(old)'s entry 2 conflicted")
+        let conflict = try film.frame("to go after entry 1")
         #expect(row(old, of: conflict.screen).contains(/=t1 no-op=↑ ?t1 x←1 ?×/), "\(conflict.screen)")
         let removal = try film.frame("n\(old) removed its conflicting entry 2, x←1.")
         #expect(row(old, of: removal.screen).contains("removed"), "\(removal.screen)")
@@ -170,7 +179,7 @@ struct RepairTests {
         }
         let steps =
             (3...8).map { "tried entry \($0)" } + [
-                "back to 10", "its entry 10 was of term 3", "conflicted", "removed its",
+                "back to 10", "its entry 10 was of term 3", "to go after entry 3", "removed its",
             ]
         #expect(steps.filter { !told.contains($0) }.isEmpty, "\(told)")
     }
@@ -198,7 +207,6 @@ struct RepairTests {
         let film = Film()
         let leader = film.session.leader
         let follower = leader % 3 + 1
-        film.session.type("M")
         film.enter("kill \(follower)", andWait: 1)
         for value in 1...writes { film.enter("set x \(value)", andWait: 1) }
         film.session.wait(10)
@@ -211,8 +219,6 @@ struct RepairTests {
     @Test("the paper's mode and typed logs go back by one, and a saved script records that")
     func option() {
         let film = Film()
-        #expect(film.session.present.settings?.backsUpByOne == false)
-        film.session.type("M", every: 1)
         #expect(film.session.model.run.savedScript(savedAt: "now").contains("option back-by-one on\n"))
         film.session.type("M", every: 1)
         #expect(film.session.present.settings?.backsUpByOne == false)

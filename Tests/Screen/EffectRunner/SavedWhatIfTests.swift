@@ -101,6 +101,7 @@ struct SavedWhatIfTests {
     @Test("a replay drops the message that was dropped by hand", .long, arguments: Victim.allCases, [true, false])
     func drops(victim: Victim, isWhatIf: Bool) throws {
         var found: MessageSent? { session.present.inFlight.all.map(\.sent).last { victim.matches($0.message) } }
+        if victim == .preVote { session.type("M") }
         session.wait(3)
         session.type(victim.key)
         session.wait { found != nil }
@@ -165,6 +166,7 @@ struct SavedWhatIfTests {
         session.wait(20)
         #expect(saved == session.model.run.savedScript(savedAt: "today"))
         killLeader(after: "=", stepsBack: 2)
+        session.wait { session.present.leader?.store.count == 1 }
         #expect(saved.contains("\nexpect "))
         #expect(!session.model.run.savedScript(savedAt: "today").contains(/\n(when|expect|hold)\s/))
     }

@@ -172,7 +172,16 @@ final class SimulatedSession: EffectRunner {
 
     func show(_ message: DashboardMessage) -> [Effect] { model.update(message) }
     func readEvents() { if let cluster = stage.cluster { update(.events(takeEvents(), now: cluster.now)) } }
-    func settle() { readEvents() }
+
+    /// As in a terminal, the work that a step of the frozen clock has begun is finished.
+    func settle() {
+        readEvents()
+        while let cluster, present.rate == 0, !cluster.holdsTurns, !cluster.isSettled {
+            cluster.waitForEvents(until: cluster.now)
+            readEvents()
+        }
+    }
+
     func adoptCluster(isBesideOwn: Bool) {}
     func keptScript(ofTask name: String) -> String? { keptScripts[name] }
 

@@ -50,8 +50,11 @@ struct SlowNodeTests {
                 "n1 leads term 2, and can commit. n2 and n3 are slow: a message takes up to 200 ms."
             ),
             (["latency 3 60ms", "latency 4-5 90ms"], "up to 60 ms. The link between n4 and n5 is slow."),
-            (["freeze", "latency 2 200ms", "latency 3 200ms", "kill 4"], "A round trip is longer"),
-            (["freeze", "latency 1 200ms"], "n1 leads term 2. n1 is slow: a message takes up to 200 ms. A round trip"),
+            (["freeze", "latency 2 200ms", "latency 3 200ms", "latency 4 200ms", "kill 1"], "A round trip is longer"),
+            (
+                ["freeze", "latency 1 200ms"],
+                "n1 leads term 2, and can commit. n1 is slow: a message takes up to 200 ms."
+            ),
         ]))
     func headline(lines: [String], words: String) {
         let session = SimulatedSession()

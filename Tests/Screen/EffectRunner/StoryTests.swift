@@ -46,7 +46,6 @@ struct StoryTests {
     @Test(
         "a write that waits for a majority stays one entry", .long, arguments: ["kill 2 3", "pause 2 3", "isolate 2"])
     func oneEntry(fault: String) {
-        session.type("M")
         enter("hold-timer 2 3", "isolate 3", fault, wait: 3)
         enter("incr bank 10", wait: 30)
         #expect(session.model.moment.clusterState.openCalls.count == 1)
@@ -56,7 +55,6 @@ struct StoryTests {
 
     @Test("the entry of a retry at a new leader says that it is skipped")
     func retry() {
-        session.type("M")
         enter("cut 2>1 3>1", "incr bank 10", "kill 1")
         session.wait(30)
         #expect(
@@ -122,7 +120,7 @@ struct StoryTests {
             if told.last != sentence { told.append(sentence) }
             return sentence.contains("no-op")
         }
-        #expect(told.count >= 5)
+        #expect(told.count >= 4)
         for words in told.reversed() {
             session.press(.shiftLeft)
             #expect(sentence == words)

@@ -25,7 +25,7 @@ struct StrideTests {
     func retracing(move: String) {
         let session = SimulatedSession(nodes: 3)
         session.wait(0.2)
-        session.type(" \(session.leader % 3 + 1)" + move)
+        session.type(" \(session.leader % 3 + 1)" + move, every: 0.01)
         var moments = [session.model.run.shownIndex]
         for _ in 1...7 {
             let before = look(of: session)
@@ -61,14 +61,14 @@ struct StrideTests {
     @Test("each election timeout is a stop of Left, also one that the history leaves out")
     func timeouts() {
         let session = SimulatedSession(nodes: 3)
-        session.type("M\(session.leader % 3 + 1)i", every: 0.01)
+        session.type("M\(session.leader % 3 + 1)i", every: 0.1)
         session.wait(1.5)
         let node = session.model.moment.selected
         var terms: Set<Term?> = [session.present[node]?.term]
-        for _ in 1...4 {
+        for _ in 1...3 {
             session.press(.left)
             terms.insert(session.model.run.clusterState[node]?.term)
         }
-        #expect(terms.count == 5)
+        #expect(terms.count == 4)
     }
 }

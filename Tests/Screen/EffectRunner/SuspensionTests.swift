@@ -56,7 +56,7 @@ struct SuspensionTests {
         session.command("reset", "get mine", "kill 1", "undo")
         #expect(session.present.settings?.options.contains("prevote") == false && !hasData && old?.isClosed == false)
         session.command("set x 1", "undo")
-        #expect(old?.isClosed == true && session.screen.contains("There is no fault to undo"))
+        #expect(old?.isClosed == true && session.screen.contains("There is no fault that can be undone"))
     }
 
     @Test("the list of questions says what becomes of the cluster", .long, arguments: [false, true])

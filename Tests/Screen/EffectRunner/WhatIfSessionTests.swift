@@ -67,16 +67,16 @@ struct WhatIfSessionTests {
         #expect(session.model.slowdown > 1 && session.present.nodes.count { $0.log.last > LogIndex(1) } == 1)
     }
 
-    @Test("a client's retry is called a retry, and not the write's survival", .long)
+    @Test("a write that the client sends again isn't called the first one's survival", .long)
     func retry() throws {
         write(with: ":set x 1\n", in: session)
         try goBack(3, in: session)
         session.type("X")
         let sentences = sentences(in: session) + sentences(in: session)
-        #expect(sentences.contains { $0.contains("was retried") }, "\(sentences)")
+        #expect(sentences.contains { $0.contains("The client sent x←1 again") }, "\(sentences)")
         #expect(
             session.model.moment.historyLines.dropLast().last
-                == "The first x←1 didn't survive. Its retry was committed as entry 3.",
+                == "The first x←1 didn't survive. It was sent again, and committed as entry 3.",
             "\(session.model.moment.historyLines)")
         #expect(sentences.last?.hasSuffix("answered set x 1: ok.") == true)
     }

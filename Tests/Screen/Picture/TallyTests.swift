@@ -23,9 +23,40 @@ struct TallyTests {
     @Test("a lost election keeps who refused, and why, after the next leader has won")
     func lostElection() throws {
         var session = try refusedCandidate()
-        #expect(session.history.last == "n2, n3 and n4 refused n5 a vote in term 2: its log was behind.")
+        #expect(session.history.last == "n2, n3 and n4 refused n5 a vote in term 2: n5's log was shorter.")
         try session.run("timeout 2", "set x 3 via 2")
         #expect(session.history.contains("n5 lost term 2: n2, n3 and n4 refused an older log."), "\(session.history)")
+    }
+
+    @Test("a longer log that ends in an older term is refused for that reason")
+    func longerLog() throws {
+        var session = Session()
+        try session.run(
+            "option prevote off", "option checkquorum off", "hold-timer 1 2 3 4 5", "timeout 1", "isolate 1")
+        try session.run("set a 1 via 1 &", "set b 2 via 1 &", "kill 1", "timeout 2", "kill 2", "heal", "revive 1")
+        try session.run("timeout 1", "timeout 1")
+        #expect(session.history.contains { $0.hasSuffix("n1's log ended in an older term.") }, "\(session.history)")
+    }
+
+    @Test("a pre-vote that fails because the others have a leader says so")
+    func hasLeader() throws {
+        var session = Session()
+        try session.run("hold-timer 1 2 3 4 5", "timeout 1", "cut 1-5", "free-timer 5")
+        session.pass(.seconds(1))
+        #expect(session.history.contains { $0.hasSuffix("they still had a leader.") }, "\(session.history)")
+    }
+
+    @Test("a node that stores a write late gets a line with its own time")
+    func lateCopy() throws {
+        var session = Session()
+        try session.run("hold-timer 1 2 3 4 5", "timeout 1", "option checkquorum off", "kill 4 5", "latency 3 300ms")
+        try session.run("set x 1 via 1 &")
+        var seen: Set<String> = []
+        for _ in 1...100 {
+            session.pass(.milliseconds(10))
+            seen.formUnion(session.history.filter { $0.contains("stored") })
+        }
+        #expect(seen == ["n2 stored x←1.", "n3 stored x←1."])
     }
 
     @Test("a node that asks for pre-votes is a follower, and its refusals stay in the history")
@@ -37,7 +68,7 @@ struct TallyTests {
         session.pass(.milliseconds(500))
         try session.run("hold-timer 5", "timeout 2", "set x 3 via 2")
         #expect(
-            session.history.contains("n5 asked if it could win, but n2, n3 and n4 said no: its log was behind."),
+            session.history.contains("n2, n3 and n4 refused n5's \"can I win?\": n5's log was shorter."),
             "\(session.history)")
     }
 

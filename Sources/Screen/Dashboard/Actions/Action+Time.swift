@@ -10,7 +10,7 @@ extension Action {
     static let time: [Action] = [
         Action(
             .freeze, needs: .clock, in: .pages(areClosed: false),
-            does: "Freeze the clock, or start it again. At an earlier moment: play the past, or stop it."
+            does: "Freeze or run the clock; or play the past."
         ) {
             guard !$0.moment.controlsPast else { return $0.playOrStop() }
             $0.order($0.moment.isFrozen || $0.run.activity.isTask ? .thaw : .freeze)
@@ -65,7 +65,7 @@ extension Action {
             $0.moment.isPast ? $0.goForward() : $0.stepInPresent()
         }
         .label(.bar) {
-            if $0.isPast { return "forward" }
+            if $0.isPast { return "ahead" }
             return $0.activity.isTrace ? "next \($0.strideNoun)" : nil
         }
         .label(.help) {

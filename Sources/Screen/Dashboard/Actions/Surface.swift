@@ -97,9 +97,10 @@ package enum Surface: Hashable, Sendable, CaseIterable {
 
     private static func pastBar(at moment: Moment) -> [ActionID] {
         let ofLesson: [ActionID] = moment.isStaged ? [.answer, .next, .back] : []
-        let ofPlaying: [ActionID] = moment.run.isPlaying ? [.slower, .faster] : []
+        // The labels of what-ifs would change with each kill and each election.
+        if moment.run.isPlaying { return [.freeze, .slower, .faster, .again, .leave] + ofLesson }
         let ofWhatIf: [ActionID] = [.killLeader, .kill, .earlier, .later, .message, .earlierSentence]
-        let first = ofLesson + [.freeze] + ofPlaying + (moment.isOpenPast ? ofWhatIf : [])
+        let first = ofLesson + [.freeze] + (moment.isOpenPast ? ofWhatIf : [])
         return first + usualBar(at: moment).filter { !first.contains($0) }
     }
 
@@ -117,7 +118,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     /// None of these labels reveals a fault, which a node's own view must hide.
     private static let viewBar: [ActionID] = [
         .answer, .next, .back, .showHistory, .earlier, .later, .freeze, .diagram, .nodeView, .checks, .futures, .now,
-        .again, .write, .console, .slower, .faster,
+        .write, .again, .console, .slower, .faster,
     ]
 
     /// The keys that a lecture needs. The README teaches the same ones.
@@ -148,12 +149,12 @@ package enum Surface: Hashable, Sendable, CaseIterable {
             ids += [.freeze, .again, .later, .earlier, .now, .reset]
         } else {
             let isLesson = moment.activity.isScript
-            ids += (lectureKeys + [.cut, .isolate, .resize, .slower, .nextPane]).filter {
+            ids += (lectureKeys + [.cut, .resize, .slower, .nextPane]).filter {
                 !isLesson || !notInLessons.contains($0)
             }
             if !isLesson { ids += raisedHand }
             // The key bar offers this key when it matters: with two leaders, and after a node was selected.
-            ifRoom = [.writeHere] + (isLesson ? [] : [.chaos, .readHere])
+            ifRoom = [.isolate, .writeHere] + (isLesson ? [] : [.chaos, .readHere])
         }
         let others = [.explain, .lessons] + raisedHand + [.history, .nodeView, .picture]
         return (ids + [.endLesson, .quit], others.filter { !ids.contains($0) } + ifRoom)

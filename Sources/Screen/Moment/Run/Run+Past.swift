@@ -35,7 +35,7 @@ extension Run {
     /// The timeline indices at which the turns end that have changed the picture.
     private var changingTurns: [Int] {
         let timeline = chronicle.timeline
-        var ends: [Int] = prologueEnd > 0 || chronicle.resumeEnd > 0 ? [chronicle.firstIndex] : []
+        var ends = [chronicle.firstIndex]
         let changes = timeline.changes
         // Under traffic, there are too many changes to look at all of them for each key.
         let place = changes.indices.partitionPoint { changes[$0] > shownIndex }

@@ -53,13 +53,16 @@ extension Run {
     package mutating func playAgain(rate: Double) {
         guard let move = startOfLessonStep ?? chronicle.lastMove, !chronicle.timeline.isEmpty else { return }
         let timeline = chronicle.timeline
-        let start = move.at - Run.leadIn.scaled(by: rate)
+        // Earlier news would be played in slow motion, and delay the move.
+        let earlier = timeline.changes.last { $0 < move.index && timeline[$0].at < move.at }
+        let start = max(
+            move.at - Run.leadIn.scaled(by: rate), earlier.map { timeline[timeline.endOfTurn(at: $0)].at } ?? .zero)
         let before = min(move.index, timeline.indices.partitionPoint { timeline[$0].at > start }) - 1
         // A reset has ended another cluster, which isn't shown again.
         let isStart =
             if timeline.indices.contains(move.index), case .began = timeline[move.index].kind { true } else { false }
         showMoment(after: isStart ? move.index : before)
-        let shown = max(now, start)
+        let shown = max(now, min(start, move.at))
         past?.now = shown
         if move.index > departure.index { departure = (timeline.endIndex - 1, presentNow) }
         play()

@@ -50,7 +50,7 @@ extension ClusterView {
         let isCommitted = state.nodes.contains {
             $0.commit >= entry.index && $0.log.term(at: entry.index) == entry.term
         }
-        let part = recent.retries.contains(entry) ? "The repeat of " : isCommitted ? "The ok for " : ""
+        let part = recent.retries.contains(entry) ? "The retry of " : isCommitted ? "The ok for " : ""
         let isReplaced = state.keepsAllRules && recent.isReplaced(leader, in: state) && scope(of: leader) == .all
         return .waits(part + name, .copies(leader: leader.id, copies, isReplaced: isReplaced))
     }

@@ -26,13 +26,23 @@ extension Event {
         switch kind {
         case .delivered, .command, .stepped, .began: true
         case .called(let call) where call.owner != .user: true
-        case .node(_, _, .raft(.roleChanged(let change))) where change.reason == .electionTimeout: true
+        case .node(let id, _, .raft(let observation)) where observation.beginsElection:
+            if case .node(id, _, _) = previous.kind { at > previous.at } else { true }
         default: at - previous.at > ClusterState.diskTime
         }
     }
 }
 
 extension Observation {
+    /// A candidate reports its new term first, and then its role. A pre-vote has no new term.
+    fileprivate var beginsElection: Bool {
+        switch self {
+        case .termChanged(let change): change.peer == nil
+        case .roleChanged(let change): change.reason == .electionTimeout
+        default: false
+        }
+    }
+
     /// Whether a node's tile or its log looks different afterwards.
     fileprivate func changes(_ node: NodeState) -> Bool {
         switch self {

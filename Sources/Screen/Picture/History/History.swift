@@ -124,8 +124,10 @@ package struct History: Sendable {
         fold(hidingNewest: lines.last?.news.isFullyToldByRun ?? true)
         let isAnyCallOpen = state.openCalls.contains { $0.owner == .user }
         lines.removeAll { line in
-            if case .askedForPreVotes(let node) = line.news { return state[node]?.leader != nil }
-            return line.news.topicOfStep == .passing || line.news.topicOfStep == .call && !isAnyCallOpen
+            switch line.news {
+            case .askedForPreVotes(let node), .refusedVote(_, let node, _, .hasLeader): state[node]?.leader != nil
+            case let news: news.topicOfStep == .passing || news.topicOfStep == .call && !isAnyCallOpen
+            }
         }
     }
 

@@ -74,8 +74,10 @@ extension News {
         case .sent, .stored, .askedAgain, .retried, .committed(_, _, _, _, isStep: true), .forwardedRead,
             .checkedLeadership, .confirmedLeader:
             .call
-        // A lost election has a line with its reason. A refused pre-vote has only this one, so it stays.
-        case .askedForPreVotes, .askedForVotes, .stalledAsCandidate, .refusedVote(_, _, _?, _): .election
+        // A lost election has a line with its reason. A log that was refused in a pre-vote has only this one, so it stays.
+        case .askedForPreVotes, .askedForVotes, .stalledAsCandidate, .refusedVote(_, _, _?, _),
+            .refusedVote(_, _, _, .hasLeader):
+            .election
         case .repaired(let node, _, _), .sentSnapshot(_, let node): .repair(node)
         case .step, .tookSnapshot(_, _, isAsked: false), .lost(_, _, _, _, isChosen: false): .passing
         default: nil
@@ -110,7 +112,8 @@ extension News {
     var series: Series? {
         switch self {
         case .answered, .calls: .calls
-        case .won, .steppedDown, .splitVote, .campaignedInVain, .refusedVote(_, _, nil, _), .handedOver, .elections:
+        case .won, .steppedDown, .splitVote, .campaignedInVain, .refusedVote(_, _, nil, .olderTerm),
+            .refusedVote(_, _, nil, .shorterLog), .handedOver, .elections:
             .elections
         case .committed(_, _, _, _, isStep: false), .commits: .commits
         case .caughtUp: .catchUps

@@ -127,7 +127,11 @@ struct Reporter: Sendable {
         case .returned(let answer): return news(in: answer, state, recent)
         case .sent(let sent) where !isLoaded:
             let message = sent.message
-            return callNews(in: message, state, calls) + repairNews(in: message, state)
+            // A slow or lossy link would report the same repair again and again.
+            let link = state.link(from: message.from, to: message.to)
+            let isDoubtful = LinkTrouble.allCases.contains { recent.linkQuality.has($0, link) }
+            let steps = repairNews(in: message, state)
+            return callNews(in: message, state, calls) + (isDoubtful ? [] : steps)
                 + snapshotNews(in: message, state)
         case .sent(let sent) where latestWrite != nil: return callNews(in: sent.message, state, calls)
         case .node(let id, let term, let event):

@@ -37,7 +37,8 @@ package struct WriteFate: Hashable, Sendable {
         switch (outcome, retry) {
         case (.kept, _): return "\(name) survived: it was committed, so the new leader \(leader) had it."
         case (.committed, _): return "\(name) survived: the new leader \(leader) committed it."
-        case (_, .committed(let index)?): return "\(write) didn't survive. Its retry was committed as entry \(index)."
+        case (_, .committed(let index)?):
+            return "\(write) didn't survive. It was sent again, and committed as entry \(index)."
         case (.lost, _): return "\(write) was lost: another entry was committed at its index \(entry.index)."
         case (.doomed, _): return "\(write) could no longer commit: \(leader) committed a later term before it."
         }

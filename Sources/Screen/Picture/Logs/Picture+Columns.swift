@@ -57,6 +57,7 @@ private struct Importance {
 struct ColumnPlan {
     private let logs: [LogState]
     private let committed: LogIndex
+    private let retries: Retries
     private let context: Picture.Context
     private let last: LogIndex
     private let anchor: LogIndex
@@ -75,7 +76,11 @@ struct ColumnPlan {
     private static let termsMax = 40
     private static let shortRepairMax = 12
 
-    init(_ nodes: [NodeState], committed: LogIndex, repairs: [Picture.Repair], _ context: Picture.Context) {
+    init(
+        _ nodes: [NodeState], committed: LogIndex, repairs: [Picture.Repair], retries: Retries,
+        _ context: Picture.Context
+    ) {
+        self.retries = retries
         logs = nodes.map { $0.log }
         self.committed = committed
         self.context = context
@@ -149,8 +154,11 @@ struct ColumnPlan {
         logs.contains { $0.recalledEntry(at: index)?.isCommand ?? false }
     }
 
-    /// True for no-ops and for settled changes of members, which give their room to commands.
+    /// True for no-ops, older skipped retries and settled changes of members, which give their room to commands.
     private func isBlank(at index: LogIndex) -> Bool {
+        let terms = logs.compactMap { $0.term(at: index) }
+        let isSkipped = !terms.isEmpty && terms.allSatisfy { retries.contains(LogPosition(term: $0, index: index)) }
+        if isSkipped, !recent.contains(index) { return true }
         let entries = logs.compactMap { $0.recalledEntry(at: index) }
         guard !entries.isEmpty, !entries.contains(where: { $0.isCommand }) else { return false }
         return entries.allSatisfy { $0.isNoop } || isSettled(index)

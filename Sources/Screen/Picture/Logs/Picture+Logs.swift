@@ -187,7 +187,9 @@ extension ClusterView {
     private func logs(of nodes: [NodeState], isOwn: Bool) -> Picture.Logs {
         let committed = isOwn ? nodes[0].commit : recent.committed(in: state)
         let repairs = nodes.map { isOwn ? nil : repair(of: $0) }
-        let columns = ColumnPlan(nodes, committed: committed, repairs: repairs.compactMap { $0 }, context).columns
+        let columns = ColumnPlan(
+            nodes, committed: committed, repairs: repairs.compactMap { $0 }, retries: recent.retries, context
+        ).columns
         // The order must not reveal a change that the node hasn't applied.
         let knowsOrder = !isOwn || nodes[0].applied >= recent.changedKeys.latest
         let changed = knowsOrder ? recent.changedKeys : ChangedKeys()

@@ -132,7 +132,7 @@ package struct StatusLine: View {
         guard clusterState.shows(.settings), !isInCourse, let settings = clusterState.settings else { return [] }
         let names = ["PreVote", "CheckQuorum"].filter { settings.options.contains($0.lowercased()) }
         guard let first = names.first else { return [] }
-        return [.words(names.count > 1 ? "extensions" : first, .minor)]
+        return [.words(names.count > 1 ? "extensions" : first, .optional)]
     }
 
     var isInCourse: Bool { isScript || moment.activity.isTask }

@@ -71,9 +71,9 @@ final class Viewer {
         let facts = [
             "leaders": state.leaders.count > 1, "no majority": !state.hasMajority,
             // In a full line, the mode gives way to trouble.
-            "paper": state.settings?.mode == .paper
-                && (line.contains("paper")
-                    || line.matches(of: /leaders|begun|paused|replaced|majority|stale|STALE|LOST/).count < 2)
+            "extensions": state.settings?.mode == .production
+                && (line.contains("extensions")
+                    || !line.contains(/leaders|begun|paused|replaced|majority|stale|STALE|LOST/))
                 ,
         ]
         return facts.filter { line.contains($0.key) != $0.value }.map { "the first line is wrong about '\($0.key)'" }
