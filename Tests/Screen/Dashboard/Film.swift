@@ -25,7 +25,7 @@ struct Film {
     /// Starts the nodes, and waits until they have committed their first entry.
     init(nodes: Int = 5, seed: UInt64 = 1) {
         let timing = ClusterTiming.textbook
-        let settings = timing.applied(to: Settings())
+        let settings = timing.applied(to: .paper)
         cluster = SimulatedCluster(.init(nodes: nodes, seed: seed, latency: timing.latency, settings: settings))
         let setup = Setup(size: Size(rows: 24, columns: 80), speed: ClockSpeed(rate: 0.1, isAutomatic: true))
         model = Model(setup, ClusterTraits(), electsInRealTime: true)

@@ -39,7 +39,6 @@ struct GoldenTests {
     @Test("the manual's picture shows a write on its way, after a follower was killed")
     func manual() throws {
         var film = Film()
-        film.type("M", andWait: 1)
         film.type("=", andWait: 8)
         film.type("\(film.leader % 5 + 1)x", andWait: 5)
         film.type("=", andWait: 0.6)

@@ -87,7 +87,7 @@ struct PaceTests {
     func overwritten(laterWrites: Int) {
         var film = Film()
         let old = film.leader
-        film.type("M||", andWait: 20)
+        film.type("||", andWait: 20)
         film.type("\(old)@", andWait: 10)
         #expect(film.screen.contains("x←1 waits: the replaced leader n\(old) knows of 2 copies, and can't get 3. +"))
         for _ in 1...laterWrites { film.type("=", andWait: 20) }
@@ -122,7 +122,7 @@ struct PaceTests {
     @Test("entries that a snapshot overwrites are named, too", .long)
     func overwrittenBySnapshot() {
         var film = Film()
-        for keys in ["M||", "\(film.leader)@", "@", "=", ":snapshot leader\n"] { film.type(keys, andWait: 20) }
+        for keys in ["||", "\(film.leader)@", "@", "=", ":snapshot leader\n"] { film.type(keys, andWait: 20) }
         let shown = film.type("H", andWait: 30)
         #expect(
             shown.contains { $0.contains("removed its conflicting entries 2 to 3, including x←1 and x←2") }, "\(shown)")
@@ -218,7 +218,7 @@ struct PaceTests {
     func staleRead() {
         var film = Film()
         let old = film.leader
-        for keys in ["=", "M||", "=", ":get x leader via \(old)\n"] { film.type(keys, andWait: 20) }
+        for keys in ["=", "||", "=", ":get x leader via \(old)\n"] { film.type(keys, andWait: 20) }
         #expect(film.screen.contains("Stale read"))
         film.type(":get x via leader\n", andWait: 10)
         #expect(film.screen.contains("had stale read") && !film.screen.contains("linearizable"), "\(film.screen)")

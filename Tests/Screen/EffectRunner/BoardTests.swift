@@ -96,6 +96,14 @@ struct BoardTests {
         #expect(board.rows.map(\.name) == ["S1", "S2"] && board.logs.map(\.count) == [3, 2])
     }
 
+    @Test("a mistake after logs has the same message as after futures")
+    func mistake() {
+        let errors = ["logs", "futures"].map { word in
+            #expect(throws: ScriptError.self) { try PromptLine(parsing: word + " S1: 5 x S2: 5", nodes: 5) }
+        }
+        #expect(errors[0] == errors[1])
+    }
+
     @Test("figure 7 at the prompt is that lesson", arguments: ["figure 7", "Fig. 7"])
     func figure(line: String) throws {
         #expect(try PromptLine(parsing: line, nodes: 5) == .lesson("figure-7"))

@@ -87,14 +87,15 @@ struct PlayingTests {
         let session = SimulatedSession(nodes: 3)
         session.type("R")
         #expect(session.model.run.isPlaying && session.model.run.clusterState.leader == nil)
-        #expect(session.wait(atMost: 1) { session.model.run.clusterState.leader != nil })
+        #expect(session.wait(atMost: 2) { session.model.run.clusterState.leader != nil })
         #expect(session.model.moment.isPast)
     }
 
     @Test("Space stops the past and plays it on, and the present runs or stays frozen", arguments: [false, true])
     func stopping(isFrozen: Bool) {
         let session = SimulatedSession(nodes: 3)
-        session.type(isFrozen ? " R" : "R", every: 0.05)
+        session.type(isFrozen ? " R" : "R")
+        session.wait(0.9)
         session.type(" ")
         let stop = session.model.run.now
         session.wait(0.1)
@@ -139,6 +140,21 @@ struct PlayingTests {
         #expect(session.wait(atMost: 120) { !session.model.moment.isPast })
         #expect(session.presentation?.step == step && session.model.run.shownIndex == end)
         #expect(session.presentation?.isOffCourse == false)
+    }
+
+    @Test("R in a lesson first shows the cluster before a step that has taken no time", .long)
+    func instantStep() throws {
+        let session = SimulatedSession(isPaced: true)
+        try session.begin(Start(.lesson("leader-crash"), step: 3))
+        session.awaitStep()
+        try #require(session.present.leader == nil)
+        session.type("R", every: 0.5)
+        #expect(session.model.run.isPlaying && session.model.run.clusterState.leader != nil)
+        session.wait(atMost: 30) { !session.model.moment.isPast }
+        session.press(.left)
+        try #require(session.model.run.clusterState.leader == nil)
+        session.type("X")
+        #expect(session.presentation?.step == 3 && session.screen.contains("no leader at this moment"))
     }
 
     @Test("one notice offers =, X and R once there is a leader")

@@ -176,8 +176,10 @@ final class SimulatedSession: EffectRunner {
     /// As in a terminal, the work that a step of the frozen clock has begun is finished.
     func settle() {
         readEvents()
-        while let cluster, present.rate == 0, !cluster.holdsTurns, !cluster.isSettled {
+        guard let cluster, present.rate == 0, !cluster.holdsTurns else { return }
+        while true {
             cluster.waitForEvents(until: cluster.now)
+            if cluster.isSettled { return }
             readEvents()
         }
     }

@@ -26,6 +26,7 @@ struct StrideTests {
         let session = SimulatedSession(nodes: 3)
         session.wait(0.2)
         session.type(" \(session.leader % 3 + 1)" + move, every: 0.01)
+        session.settle()
         var moments = [session.model.run.shownIndex]
         for _ in 1...7 {
             let before = look(of: session)
@@ -43,9 +44,10 @@ struct StrideTests {
         }
     }
 
-    @Test("a round of idle heartbeats is one press of Right, but the command step delivers one message")
-    func heartbeats() throws {
+    @Test("a round of idle heartbeats is one press of Right, but step delivers one message", arguments: [false, true])
+    func heartbeats(isOneDown: Bool) {
         let session = SimulatedSession()
+        if isOneDown { session.command("kill \(session.leader % 5 + 1)") }
         session.wait(0.2)
         session.type(" ")
         session.press(.right)
@@ -55,7 +57,7 @@ struct StrideTests {
         let count = session.present.inFlight.all.count { $0.sent.message.isHeartbeat }
         session.command("step")
         let rest = session.present.inFlight.all.count { $0.sent.message.isHeartbeat }
-        #expect(count == 4 && rest >= 3)
+        #expect(count >= 3 && rest >= count - 1)
     }
 
     @Test("each election timeout is a stop of Left, also one that the history leaves out")

@@ -65,6 +65,10 @@ package enum PromptLine: Hashable, Sendable {
     {
         let areRows = Board.isRow(line) && (try? Board(parsing: line))?.rows.count != 1
         var board = try Board(command: line)
+        let start = line.drop { $0.isWhitespace }
+        if start.lowercased().hasPrefix("logs "), start.contains(where: { ":,[".contains($0) }) {
+            board = try Board(command: "futures" + start.dropFirst("logs".count))
+        }
         if board == nil, areRows { board = try Board(command: "futures " + line) }
         if let board {
             self = .futures(board)

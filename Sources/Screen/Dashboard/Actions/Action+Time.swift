@@ -35,7 +35,7 @@ extension Action {
             if !$0.run.activity.isTask { $0.perform($0.moment.isFrozen ? .thaw : .freeze) }
         },
         opening(.again, does: "Show that again: play the past from just before your last fault, repair or write.") {
-            $0.run.playAgain(rate: $0.run.speedOfPast(given: $0.setup).rate)
+            $0.run.playAgain()
         }
         .label(.bar, .clock, text: "again")
         .label(.help, text: "Show that again"),

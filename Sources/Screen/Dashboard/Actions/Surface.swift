@@ -39,6 +39,8 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     func ids(at moment: Moment) -> [ActionID] {
         guard moment.run.activity.acceptsInput else { return self == .barEnd || self == .lesson ? [.quit] : [] }
         return switch self {
+        // The labels of what-ifs would change with each kill and each election.
+        case .bar where moment.run.isPlaying: [.freeze, .slower, .faster, .again, moment.lens == nil ? .leave : .now]
         case .bar where moment.lens != nil: Surface.viewBar
         case .bar where moment.activity.isTask:
             // "Hurry" comes and goes with each move, and must not shift the keys of moves.
@@ -97,8 +99,6 @@ package enum Surface: Hashable, Sendable, CaseIterable {
 
     private static func pastBar(at moment: Moment) -> [ActionID] {
         let ofLesson: [ActionID] = moment.isStaged ? [.answer, .next, .back] : []
-        // The labels of what-ifs would change with each kill and each election.
-        if moment.run.isPlaying { return [.freeze, .slower, .faster, .again, .leave] + ofLesson }
         let ofWhatIf: [ActionID] = [.killLeader, .kill, .earlier, .later, .message, .earlierSentence]
         let first = ofLesson + [.freeze] + (moment.isOpenPast ? ofWhatIf : [])
         return first + usualBar(at: moment).filter { !first.contains($0) }
@@ -149,12 +149,12 @@ package enum Surface: Hashable, Sendable, CaseIterable {
             ids += [.freeze, .again, .later, .earlier, .now, .reset]
         } else {
             let isLesson = moment.activity.isScript
-            ids += (lectureKeys + [.cut, .resize, .slower, .nextPane]).filter {
+            ids += (lectureKeys + [.cut, .isolate, .resize, .slower, .nextPane]).filter {
                 !isLesson || !notInLessons.contains($0)
             }
-            if !isLesson { ids += raisedHand }
+            if !isLesson { ids += raisedHand.filter { $0 != .inspect } }
             // The key bar offers this key when it matters: with two leaders, and after a node was selected.
-            ifRoom = [.isolate, .writeHere] + (isLesson ? [] : [.chaos, .readHere])
+            ifRoom = [.writeHere] + (isLesson ? [] : [.chaos, .readHere])
         }
         let others = [.explain, .lessons] + raisedHand + [.history, .nodeView, .picture]
         return (ids + [.endLesson, .quit], others.filter { !ids.contains($0) } + ifRoom)

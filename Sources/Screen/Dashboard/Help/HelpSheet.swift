@@ -25,9 +25,9 @@ struct HelpSheet {
         ("Follow the course", [.next, .back, .repeatStep, .hint, .undo, .reset, .solution]),
         ("Use the store", [.write, .writeHere, .readHere, .traffic, .console]),
         ("Cause a fault", [.killLeader, .nextNode, .kill, .elect, .partition, .cut, .isolate, .heal, .chaos]),
-        ("Control time", [.freeze, .slower, .now, .earlier, .later, .earlierSentence, .first]),
+        ("Control time", [.freeze, .now, .earlier, .later, .earlierSentence, .first]),
         ("Answer a raised hand", [.again, .explain] + Surface.raisedHand + [.nodeView]),
-        ("More", [.lessons, .mode, .resize, .nextPane, .history, .picture, .endLesson, .quit]),
+        ("More", [.lessons, .slower, .mode, .resize, .nextPane, .history, .picture, .endLesson, .quit]),
     ]
 
     /// Takes the keys that a lecture needs, and of the others as many as fit into `height` beside the signs.

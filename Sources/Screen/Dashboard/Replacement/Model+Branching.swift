@@ -10,6 +10,10 @@ extension Model {
     mutating func performInPast(_ commands: [Command], about message: UInt64? = nil) -> OrderOutcome {
         run.stopPlaying()
         if moment.repeatsStepInPast {
+            guard run.clusterState.leader != nil || !commands.contains(where: { $0.needsLeader }) else {
+                reject("there is no leader at this moment")
+                return .refused
+            }
             tryAtShownStep(commands)
             return .branched
         }

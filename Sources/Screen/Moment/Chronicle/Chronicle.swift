@@ -38,8 +38,8 @@ package struct Chronicle: Sendable {
     private(set) var prologueEnd = 0
     /// The timeline index at which a resumed cluster had its faults back; otherwise 0.
     package private(set) var resumeEnd: Int = 0
-    /// The timeline index and the time of the user's last fault, repair or write, or else of the cluster's start.
-    private(set) var lastMove: (index: Int, at: Instant)?
+    /// The timeline index just before the user's last fault, repair or write, or else that of the cluster's start.
+    private(set) var beforeLastMove: Int?
     /// The verdict on the cluster's earlier runs, and the timeline index from which it applies; `nil` for a new cluster.
     private var inherited: (verdict: EarlierVerdict, index: Int)?
     package var earlierVerdict: EarlierVerdict? { inherited?.verdict }
@@ -164,8 +164,9 @@ package struct Chronicle: Sendable {
     /// clock at every step.
     mutating func fold(_ event: Event, with lines: [History.Line], isInLesson: Bool) {
         let index = timeline.append(event, isChange: event.isChange(with: lines, before: auditedState.clusterState))
-        if event.isMove { lastMove = (index, event.at) }
+        if event.isMove { beforeLastMove = index - 1 }
         if case .began = event.kind {
+            beforeLastMove = index
             endedAudits.append((index, wholeAudit))
             inherited = nil
             endedAudits = endedAudits.filter { $0.endIndex > timeline.startIndex }
@@ -186,7 +187,7 @@ extension Event {
     /// True for the start of something that an audience may want to see again.
     fileprivate var isMove: Bool {
         switch kind {
-        case .began, .load(_?): true
+        case .load(_?): true
         case .called(let call): call.owner == .user && !call.request.isRead
         case .command(let done): done.changesCluster && done.name != .option
         default: false

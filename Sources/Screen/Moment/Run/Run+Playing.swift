@@ -11,11 +11,13 @@ struct Playing: Sendable {
     var advancedAt: Instant?
     /// The real time at which the next advance is due.
     var deadline = Instant.zero
+    /// The real time for which the first moment still stands still.
+    var rest = Interval.zero
 }
 
 extension Run {
-    /// The real time for which the cluster is shown before the move that is played again.
-    private static let leadIn = Interval.milliseconds(800)
+    /// The real time for which the moment before a move stands still, so that the audience sees the move change it.
+    private static let firstLook = Interval.milliseconds(800)
     /// The bounds of the real time between two advances.
     private static let pauses = Interval.milliseconds(10)...Interval.milliseconds(100)
     /// A longer time without an advance isn't played, because nobody has seen the screen meanwhile.
@@ -50,33 +52,25 @@ extension Run {
     package mutating func stopPlaying() { past?.playing = nil }
 
     /// Plays from just before the user's last move, or from the start if there is none.
-    package mutating func playAgain(rate: Double) {
-        guard let move = startOfLessonStep ?? chronicle.lastMove, !chronicle.timeline.isEmpty else { return }
-        let timeline = chronicle.timeline
-        // Earlier news would be played in slow motion, and delay the move.
-        let earlier = timeline.changes.last { $0 < move.index && timeline[$0].at < move.at }
-        let start = max(
-            move.at - Run.leadIn.scaled(by: rate), earlier.map { timeline[timeline.endOfTurn(at: $0)].at } ?? .zero)
-        let before = min(move.index, timeline.indices.partitionPoint { timeline[$0].at > start }) - 1
-        // A reset has ended another cluster, which isn't shown again.
-        let isStart =
-            if timeline.indices.contains(move.index), case .began = timeline[move.index].kind { true } else { false }
-        showMoment(after: isStart ? move.index : before)
-        let shown = max(now, min(start, move.at))
-        past?.now = shown
-        if move.index > departure.index { departure = (timeline.endIndex - 1, presentNow) }
+    package mutating func playAgain() {
+        guard let start = startOfLessonStep ?? chronicle.beforeLastMove, !chronicle.timeline.isEmpty else { return }
+        showMoment(after: start)
+        let next = min(shownIndex + 1, chronicle.timeline.endIndex - 1)
+        let time = max(now, chronicle.timeline[next].at)
+        past?.now = time
+        if start >= departure.index { departure = (chronicle.timeline.endIndex - 1, presentNow) }
         play()
+        past?.playing?.rest = Run.firstLook
     }
 
-    /// The moment of the latest step after which the lesson's cluster has run; `nil` if the user has made a move since.
-    /// A lesson's own commands are no moves of the user.
-    private var startOfLessonStep: (index: Int, at: Instant)? {
+    /// The timeline index of the latest step after which the lesson has changed the picture; `nil` if the user has made
+    /// a move since. A lesson's own commands are no moves of the user.
+    private var startOfLessonStep: Int? {
         guard let presentation, !presentation.isSilent, !presentation.isDisturbed, !isUsed else { return nil }
-        let timeline = chronicle.timeline
-        let steps = presentation.slides.prefix(presentation.step).map { max($0.index, chronicle.firstIndex) }
-        let end = steps.last.flatMap { presentation.isWorking ? nil : timeline[$0].at } ?? presentNow
-        let index = steps.last { timeline[$0].at < end } ?? chronicle.firstIndex
-        return (index, timeline[index].at)
+        let steps = presentation.slides.prefix(presentation.step).map { $0.index }
+        let end = presentation.isAtLatest ? .max : steps.last ?? .max
+        let change = chronicle.timeline.changes.last { $0 <= end } ?? 0
+        return steps.last { $0 < change } ?? chronicle.firstIndex
     }
 
     /// Plays what is due at a real time, and returns to the present at the end. Returns whether the screen has changed,
@@ -92,6 +86,12 @@ extension Run {
             return true
         }
         let passed = min(time - (before.advancedAt ?? time), Run.gapMax)
+        if before.rest > .zero {
+            past?.playing?.rest = before.rest - passed
+            advancePace(ofPastTo: time, rate: rate, circumstances)
+            followSlides()
+            return before.advancedAt == nil
+        }
         let goal = min(now + passed.scaled(by: rate / Double(before.pace.slowdown)), departure.now)
         applyEvents(upTo: goal, stopsAtNews: circumstances.control != .none)
         let isAtEnd = shownIndex >= departure.index && now >= departure.now

@@ -85,7 +85,7 @@ extension Checks.Step {
         let isFailed = answer == .no || answer == .skipped
         switch subject {
         case .noLeaderIsAlive(let leader) where isFailed:
-            return leader.map { "\($0) is alive, or may hold a lease." } ?? "A leader may still hold a lease."
+            return leader.map { "As far as I know, \($0) still leads." } ?? "A leader may still hold a lease."
         case .mayVote: return "My disk was replaced, and with it my earlier votes are lost."
         case .voteIsFree(_, _, let given) where isFailed:
             return given.map { "\($0) has it." } ?? "A leader gives no vote."

@@ -126,8 +126,9 @@ extension ClusterView {
 
     /// Returns true if a follower has a conflicting entry, or has refused the leader's entries (paper §5.3).
     private func hasMismatch(_ node: NodeState, with leader: NodeState) -> Bool {
-        // A replaced leader hasn't compared any entry yet.
-        let hasConflict = node.role != .leader && node.log.firstConflict(with: leader.log) != nil
+        // A node that hasn't heard from this leader hasn't compared any entry yet.
+        let hasConflict =
+            node.term == leader.term && node.role != .leader && node.log.firstConflict(with: leader.log) != nil
         return hasConflict || recent.refusedAppends[node.id] == leader.term
     }
 

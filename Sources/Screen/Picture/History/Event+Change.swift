@@ -9,6 +9,8 @@ extension Event {
     ///
     /// - Parameter lines: The event's lines in the history.
     package func isChange(with lines: [History.Line], before state: ClusterState) -> Bool {
+        // A step gives even a routine loss a line, and a node that is down would cost a press in each round.
+        if case .lost(let lost) = kind, state.rate == 0, lost.reason == .unreachable { return false }
         if lines.contains(where: { !$0.news.isCommand && !$0.news.isStep }) { return true }
         switch kind {
         case .called, .returned, .violation: return true

@@ -90,9 +90,12 @@ extension Reporter {
         let wording = MessageWording(flight.sent.message, in: state)
         let noun = wording.noun
         if lost.reason != .dropped, lost.number != step?.message {
+            // A line that named only one of the copies that were lost together would suggest that the others arrived.
+            let isWithLast = effects.loss?.at == time
             guard wording.content.hasWords, !state.isRepeat(flight.sent.message), flight.sent.message.isPreVote != true,
                 lost.reason == .chance
-                    ? state[lost.to]?.isRunning == true && isNew(.loss(noun), in: state) : isDueToFault(lost)
+                    ? state[lost.to]?.isRunning == true && (isNew(.loss(noun), in: state) || isWithLast)
+                    : isDueToFault(lost)
             else { return [] }
         }
         guard lost.reason != .senderStopped else {

@@ -106,9 +106,11 @@ struct Reporter: Sendable {
             cause += 1
         default: return
         }
-        // A further fault changes nothing for a node that can't win.
+        // A further fault changes nothing for a node that can't win, or for a term that was split.
         let isAskedFor = step != nil || effects.command == .timeout
-        repeats = repeats.filter { $0.key == .hopelessPreVote && !isAskedFor }
+        repeats = repeats.filter { topic, _ in
+            if case .splitVote = topic { true } else { topic == .hopelessPreVote && !isAskedFor }
+        }
         repair = nil
     }
 

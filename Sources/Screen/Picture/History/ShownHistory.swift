@@ -44,7 +44,7 @@ package struct ShownHistory: Sendable {
         var texts = plainTexts(news).map { names.put(into: $0, keeping: names.isEmpty ? [] : news.quotes) }
         if count > 0 { texts = ShownHistory.markingStale(texts, of: news, count: count) }
         let (first, last) = (line.period.lowerBound.historyTime, line.period.upperBound.historyTime)
-        guard news.isRun, first != last else { return texts }
+        guard line.isSpread, first != last else { return texts }
         return ["\(texts[0].dropLast()) (\(first) to \(last))."] + texts
     }
 
@@ -78,6 +78,12 @@ package struct ShownHistory: Sendable {
 
 extension History.Line {
     package var time: String { at.historyTime }
+
+    /// True if the line's time alone would misplace some of its news.
+    fileprivate var isSpread: Bool {
+        guard case .caughtUp = news else { return news.isRun }
+        return period.upperBound - period.lowerBound > Reporter.mergedTimeMax
+    }
 }
 
 extension Instant {

@@ -114,11 +114,10 @@ struct Subtitles: Sendable {
         let length = Int64(min(newest.text.count, 100))
         readAt = time + max(Subtitles.readingTimeMin, Subtitles.characterTime * length) + Subtitles.margin
         if case .overwritten = newest { readAt = readAt + .seconds(1) }
-        // What follows a command says more than the command.
+        // What follows a command or a mere arrival says more.
         let isOneOfMany = newest.series == .calls && (hasManyCalls || queue.contains { $0.news.series == .calls })
-        if newest.isCommand || newest.isCampaign || isOneOfMany || newest.repairStep?.isHurried == true {
-            readAt = time
-        }
+        let saysLittle = newest.isCommand || newest.isCampaign || newest.isIdleStep
+        if saysLittle || isOneOfMany || newest.repairStep?.isHurried == true { readAt = time }
         lingersUntil = readAt + Subtitles.lingering
     }
 }

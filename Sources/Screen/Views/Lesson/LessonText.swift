@@ -131,7 +131,7 @@ package struct LessonText: View {
             }
             return moment.hasConsole
                 ? "Enter step for the next message, or press Ctrl-S to run the clock."
-                : "Right delivers the next message, and Space runs the clock."
+                : "Right goes to the next change, and Space runs the clock."
         }
         if presentation.isSilent { return "\(nextKey) closes the script. The cluster keeps running." }
         if presentation.subject.isAnswer { return "\(nextKey): more questions. Any command: use this cluster freely." }
