@@ -53,7 +53,7 @@ extension Moment {
     package var actualRate: Double { run.shownPace.map { baseRate / Double($0.slowdown) } ?? 0 }
 
     private var baseRate: Double {
-        if run.isPlaying { return shownSpeed.rate }
+        if let playing = run.past?.playing { return playing.rest > .zero ? 0 : shownSpeed.rate }
         if activity.isBetweenMoves { return 0 }
         return activity.isTask ? speed.rate : clusterState.rate
     }

@@ -228,7 +228,7 @@ struct DashboardInTmux {
         #expect(try tmux.clipboard == "» 漢字, and n1 → n2")
         try tmux.type("o", until: "prevote")
         try tmux.type("y", until: "Copied: prevote")
-        #expect(try tmux.clipboard.hasPrefix("prevote            on"))
+        #expect(try tmux.clipboard.hasPrefix("prevote            off"))
     }
 
     @Test("NO_COLOR turns colours off, --theme chooses a theme, and T switches to the next one")

@@ -182,7 +182,7 @@ struct SlipsInTmux {
         try tmux.type(":undo\n", until: "links of n3 became 10 to 14 ms")
         try tmux.type(":undo\n", until: "The network was healed")
         try tmux.type(":undo\n", until: "n2 started again")
-        try tmux.type(":undo\n", until: "There is no fault to undo")
+        try tmux.type(":undo\n", until: "There is no fault that can be undone")
         try tmux.type(":thaw\n")
         try tmux.wait("the value on all nodes") { $0.ranges(of: "│       2").count == 5 }
     }

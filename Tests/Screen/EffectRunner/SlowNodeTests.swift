@@ -62,6 +62,15 @@ struct SlowNodeTests {
         #expect(session.model.moment.picture.headline.claims.map(\.text).joined(separator: " ").contains(words))
     }
 
+    @Test("a new leader that is too slow for CheckQuorum isn't said to be able to commit")
+    func tooSlow() {
+        let session = SimulatedSession(nodes: 3)
+        session.command("latency 100ms", "kill leader")
+        #expect(session.wait(atMost: 60) { session.present.leader != nil })
+        let words = session.model.moment.picture.headline.claims.map(\.text).joined(separator: " ")
+        #expect(words.contains("A round trip") && !words.contains("can commit"), "\(words)")
+    }
+
     /// Returns the headlines about a follower while it catches up with two writes.
     private func headlines(after fault: String, endedBy repair: String?) -> Set<String> {
         let session = SimulatedSession()

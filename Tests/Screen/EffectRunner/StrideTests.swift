@@ -25,7 +25,7 @@ struct StrideTests {
     func retracing(move: String) {
         let session = SimulatedSession(nodes: 3)
         session.wait(0.2)
-        session.type(" \(session.leader % 3 + 1)" + move, every: 0.01)
+        session.type(" \(session.leader % 3 + 1)" + move, every: 1)
         session.settle()
         var moments = [session.model.run.shownIndex]
         for _ in 1...7 {

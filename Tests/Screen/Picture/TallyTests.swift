@@ -43,7 +43,8 @@ struct TallyTests {
         var session = Session()
         try session.run("hold-timer 1 2 3 4 5", "timeout 1", "cut 1-5", "free-timer 5")
         session.pass(.seconds(1))
-        #expect(session.history.contains { $0.hasSuffix("they still had a leader.") }, "\(session.history)")
+        #expect(
+            session.history.contains { $0.hasSuffix("they thought that a leader was alive.") }, "\(session.history)")
     }
 
     @Test("a node that stores a write late gets a line with its own time")

@@ -200,9 +200,11 @@ extension ClusterView {
         func isFast(_ one: NodeID, _ other: NodeID) -> Bool {
             state.link(from: one, to: other).latencyMin + state.link(from: other, to: one).latencyMax <= timeout
         }
-        // Slow links hinder only elections. A leader's heartbeats still arrive as often as before.
-        guard state.ableLeader == nil else { return nil }
-        let hubs = state.nodes.map { $0.id }
+        // A leader that has committed an entry of its term stays, because its heartbeats still arrive as often as before.
+        let leader = state.ableLeader
+        if let leader, leader.commitTerm == leader.term { return nil }
+        // A slow minority doesn't matter, unless the leader is in it.
+        let hubs = leader.map { [$0.id] } ?? state.nodes.map { $0.id }
         let members = state.members
         // Without a majority, the latency is not the obstacle.
         let voters = state.hasMajority ? state.workingNodes : members.electorate

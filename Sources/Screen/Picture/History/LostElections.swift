@@ -75,7 +75,9 @@ package struct LostElections: Hashable, Sendable {
             return "\(candidates.inWords) lost term \(terms.lowerBound): \(why)."
         }
         // The last term is left out, because one of the nodes may still win a term that another has lost.
-        return "\(candidates.inWords) lost \(count) elections, from term \(terms.lowerBound) on: \(why)."
+        // Several candidates of one term count once each.
+        let noun = candidates.count > 1 ? "times" : "elections"
+        return "\(candidates.inWords) lost \(count) \(noun), from term \(terms.lowerBound) on: \(why)."
     }
 }
 

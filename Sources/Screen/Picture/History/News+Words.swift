@@ -109,7 +109,7 @@ extension News.Refusal {
         switch self {
         case .olderTerm: "\(candidate)'s log ended in an older term."
         case .shorterLog: "\(candidate)'s log was shorter."
-        case .hasLeader: "\(voters.count.word("it", "they")) still had a leader."
+        case .hasLeader: "\(voters.count.word("it", "they")) thought that a leader was alive."
         }
     }
 }
