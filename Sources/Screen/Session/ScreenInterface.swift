@@ -45,6 +45,8 @@ final class ScreenInterface: UserInterface {
     private static let interruptPause: Int64 = 1_000_000_000
     /// Minimum time between two drawings, in nanoseconds.
     private static let frame: Int64 = 50_000_000
+    /// Each node reports its own links. The others get this time, so that no drawing shows half of a partition.
+    private static let linkPause: Int64 = 10_000_000
     /// The time between two drawings in which only the bars of timers change. A bar has few cells.
     private static let calmFrame: Int64 = 200_000_000
 
@@ -107,6 +109,9 @@ final class ScreenInterface: UserInterface {
         let effects = model.update(message)
         // Show a node that has just started at once, not with the next frame.
         if model.present.nodes.count(where: \.isStarting) < startingCount { nextDrawing = 0 }
+        if events.contains(where: { if case .link = $0.kind { true } else { false } }) {
+            nextDrawing = max(nextDrawing, RealTime.now + ScreenInterface.linkPause)
+        }
         return effects
     }
 

@@ -137,6 +137,10 @@ struct PlayingTests {
         let (step, end) = (session.presentation?.step, session.model.run.shownIndex)
         session.type("R")
         #expect(session.model.run.isPlaying && session.presentation?.step ?? .max < 5)
+        let start = session.model.run.shownIndex
+        session.wait(1.5)
+        session.type("R")
+        #expect(session.model.run.shownIndex == start, "a second R begins at the same moment")
         #expect(session.wait(atMost: 120) { !session.model.moment.isPast })
         #expect(session.presentation?.step == step && session.model.run.shownIndex == end)
         #expect(session.presentation?.isOffCourse == false)

@@ -186,7 +186,7 @@ struct HistoryTests {
         try session.run("option prevote off", "kill \(leader) \(leader % 5 + 1) \((leader + 1) % 5 + 1)")
         session.pass(.seconds(4))
         let line = try #require(
-            session.history.joined().firstMatch(of: /lost (\d+) elections, from term 2 on: too few votes arrived/),
+            session.history.joined().firstMatch(of: /lost (\d+) times, from term 2 on: too few votes arrived/),
             "\(session.history)")
         let campaigns = session.events.count { event in
             guard case .node(_, let term, .raft(.roleChanged(let change))) = event.kind else { return false }

@@ -67,8 +67,10 @@ extension Run {
     /// a move since. A lesson's own commands are no moves of the user.
     private var startOfLessonStep: Int? {
         guard let presentation, !presentation.isSilent, !presentation.isDisturbed, !isUsed else { return nil }
-        let steps = presentation.slides.prefix(presentation.step).map { $0.index }
-        let end = presentation.isAtLatest ? .max : steps.last ?? .max
+        let steps = presentation.slides.map { $0.index }
+        // Playing turns the steps back, too. Only a step that the user has turned back to is the one to show again.
+        let isTurnedBack = !presentation.isAtLatest && !isPlaying && steps.contains(shownIndex)
+        let end = isTurnedBack ? shownIndex : .max
         let change = chronicle.timeline.changes.last { $0 <= end } ?? 0
         return steps.last { $0 < change } ?? chronicle.firstIndex
     }
