@@ -40,7 +40,7 @@ extension Moment {
     private func shown(_ history: History) -> ShownHistory {
         let lines = hidesHistory ? [] : visible(history.lines)
         // A lesson's later lines would answer its questions.
-        let showsLater = isPast && !run.isPlaying && !isStaged && !lines.isEmpty
+        let showsLater = run.isStoppedInPast && !isStaged && !lines.isEmpty
         let later = showsLater ? visible(run.chronicle.narrator.history.lines).filter { $0.index > run.shownIndex } : []
         return ShownHistory(lines, later: later, names: run.spokenNames, staleReads: run.staleReads.map { $0.call })
     }

@@ -25,7 +25,9 @@ extension Moment {
 
     private func control(at speed: ClockSpeed) -> Pace.Control {
         guard isInLesson || speed.hasSlowMotion else { return .none }
-        let isHistoryRead = display.hasSentence && presentation?.isSilent != false && lens == nil && !needsCells
+        let hasOwnText = presentation?.isSilent == false
+        let isPictureCovered = lens != nil || needsCells
+        let isHistoryRead = display.hasSentence && !hasOwnText && !isPictureCovered
         return isHistoryRead && speed.rate <= Performance.defaultPace ? .waits : .slows
     }
 
@@ -83,9 +85,8 @@ extension Moment {
 
     /// Whether only the election timers move, between two heartbeats of a cluster without a partition or slow motion.
     package var isCalm: Bool {
-        run.shownPace?.slowdown == 1 && run.glide.way == nil && clusterState.inFlight.isEmpty
-            && !clusterState.leaders.isEmpty
-            && clusterState.groups.count <= 1
+        guard run.shownPace?.slowdown == 1, run.glide.way == nil else { return false }
+        return clusterState.inFlight.isEmpty && !clusterState.leaders.isEmpty && clusterState.groups.count <= 1
     }
 
     package func silence(of node: NodeState) -> Interval? { clusterState.silence(of: node, at: run.now) }

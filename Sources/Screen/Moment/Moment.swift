@@ -62,11 +62,14 @@ package final class Moment: Sendable {
     /// True if the screen shows the present of a cluster that can be changed, without a lesson.
     package var isLive: Bool { !isPast && activity.takesOwnCommands }
 
-    /// True if Space and the keys for the speed act on the playing of the past, and not on the cluster's clock.
+    /// True if Space acts on the playing of the past, and not on the cluster's clock.
     package var controlsPast: Bool { isPast && !activity.isTask }
 
     /// The effect of Space in the past; `nil` where it acts on the present.
-    package var playLabel: String? { controlsPast ? run.isPlaying ? "stop" : "play" : nil }
+    package var playLabel: String? {
+        guard controlsPast else { return nil }
+        return run.isPlaying ? "stop" : "play"
+    }
 
     /// The distance that Left and Right go. Other programs' nodes don't report all that changes their picture.
     package var stride: Run.Stride { showsEvents || !run.present.shows(.decisions) ? .events : .changes }
@@ -121,7 +124,7 @@ package final class Moment: Sendable {
     private var context: Picture.Context {
         var context = Picture.Context(now: run.now)
         context.isStill = run.isStill
-        context.isPast = isPast && !run.isPlaying
+        context.isPast = run.isStoppedInPast
         context.chosenMessage = chosenMessage
         context.chosenEntry = run.viewport.chosenEntry
         context.keepsVotes = activity.isScript || activity.isTask

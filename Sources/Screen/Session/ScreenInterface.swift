@@ -210,8 +210,8 @@ final class ScreenInterface: UserInterface {
         terminal.draw(canvas)
         audience?.show(canvas, of: screen)
         nextDrawing = RealTime.now + ScreenInterface.frame
-        let isCalm = screen.moment.isCalm
-        nextMovement = !screen.moment.isMoving ? nil : isCalm ? RealTime.now + ScreenInterface.calmFrame : nextDrawing
+        let nextFrame = screen.moment.isCalm ? RealTime.now + ScreenInterface.calmFrame : nextDrawing
+        nextMovement = screen.moment.isMoving ? nextFrame : nil
         isStale = false
         do { try recorder?.record(canvas, model.setup.display.theme) } catch {
             (recorder, writeError) = (nil, error as? WriteError)

@@ -18,12 +18,14 @@ extension Action {
         .giving { _ in .thaw }
         .label(.bar) {
             if $0.isPast { return $0.playLabel }
-            return $0.activity.isTask ? "wait 1 s" : $0.isFrozen ? "continue" : "freeze"
+            if $0.activity.isTask { return "wait 1 s" }
+            return $0.isFrozen ? "continue" : "freeze"
         }
         .label(.statusLine) { $0.isFrozen && !$0.isPast ? "continue" : nil }
         .label(.help) {
             if $0.controlsPast { return $0.run.isPlaying ? "Stop at this moment" : "Play on from this moment" }
-            return $0.activity.isTask ? "Let a second pass" : $0.isFrozen ? "Let the clock run" : "Freeze the clock"
+            if $0.activity.isTask { return "Let a second pass" }
+            return $0.isFrozen ? "Let the clock run" : "Freeze the clock"
         }
         .label(.task, text: "wait 1 s")
         .button(.clock) { Button($0.playLabel ?? ($0.isFrozen ? "run" : "freeze"), isEnabled: !$0.activity.isTask) },

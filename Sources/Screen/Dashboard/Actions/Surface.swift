@@ -92,8 +92,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
         return [.answer, .next, .back, .revive] + ofTypedLogs + [
             .console, .write, .kill, .partition, .heal, .traffic, .cut, .lessons, .mode, .freeze, .earlier, .later,
             .first, moment.isPast ? .leave : .now, .again, .earlierSentence, .chaos, .picture, .diagram, .slower,
-            .faster,
-            .resize, .nodeView, .checks, .reset, .filter, .undo, .command,
+            .faster, .resize, .nodeView, .checks, .reset, .filter, .undo, .command,
         ]
     }
 

@@ -41,8 +41,9 @@ extension Model {
         guard setup.offersFirstKeys, present.leader != nil, run.notice.text.isEmpty, overlays.top == nil else { return }
         setup.offersFirstKeys = false
         guard run.activity.isFreeUse else { return }
-        let (write, kill, again) = (ActionID.write.key, ActionID.killLeader.key, ActionID.again.key)
-        say("press \(write) to write, \(kill) to kill the leader, or \(again) to see the election again")
+        say(
+            "press \(ActionID.write.key) to write, \(ActionID.killLeader.key) to kill the leader, "
+                + "or \(ActionID.again.key) to see the election again")
     }
 
     /// Reports new violations. Freezes the cluster if possible, so that they can be examined.

@@ -124,7 +124,8 @@ package struct Model: Sendable {
 
     mutating func advise(_ hint: Advice) {
         var notice = Notice(hint: hint)
-        notice.isPassing = !hint.text.isEmpty && !run.activity.isTask && (run.past == nil || run.isPlaying)
+        let userSetsPace = run.activity.isTask || run.isStoppedInPast
+        notice.isPassing = !hint.text.isEmpty && !userSetsPace
         show(notice)
     }
 
@@ -171,8 +172,8 @@ package struct Model: Sendable {
 
     // MARK: - Real time
 
-    /// Reveals the history's next line, updates the slow motion, plays the past, and removes an old hint. Call this after events and
-    /// keys, and at ``paceDeadline``.
+    /// Reveals the history's next line, updates the slow motion, plays the past, and removes an old hint. Call this
+    /// after events and keys, and at ``paceDeadline``.
     ///
     /// - Parameter time: The real time in nanoseconds.
     /// - Returns: Whether the screen has changed.

@@ -140,7 +140,7 @@ extension Run {
         if past == nil {
             // The last answer belongs to the present.
             notice = Notice("")
-            departure = (chronicle.timeline.endIndex - 1, presentNow)
+            noteDeparture()
         }
         past = chronicle.timeline.moment(after: index)
         viewport.followHistory()

@@ -20,12 +20,18 @@ extension Run {
     private static let firstLook = Interval.milliseconds(800)
     /// The bounds of the real time between two advances.
     private static let pauses = Interval.milliseconds(10)...Interval.milliseconds(100)
-    /// A longer time without an advance isn't played, because nobody has seen the screen meanwhile.
+    /// The most real time that one advance plays. A longer gap means that the program was suspended or busy.
     private static let gapMax = Interval.milliseconds(500)
     /// The number of events in one advance. If more are due, the playing falls behind, so that no key waits.
     private static let eventsMax = 2_000
 
     package var isPlaying: Bool { past?.playing != nil }
+
+    /// True if the screen shows an earlier moment that doesn't move.
+    package var isStoppedInPast: Bool { past != nil && !isPlaying }
+
+    /// Makes the playing end at the present moment.
+    mutating func noteDeparture() { departure = (chronicle.timeline.endIndex - 1, presentNow) }
 
     /// The pace of the moment on the screen; `nil` in a past that stands still.
     package var shownPace: Pace? { past == nil ? pace : past?.playing?.pace }
@@ -37,7 +43,7 @@ extension Run {
     package mutating func play() {
         guard let shown = past else { return }
         // The user may have stepped on to a moment that came later.
-        if shown.index > departure.index { departure = (chronicle.timeline.endIndex - 1, presentNow) }
+        if shown.index > departure.index { noteDeparture() }
         var moment = chronicle.timeline.exactMoment(after: max(shown.index, chronicle.firstIndex))
         moment.now = max(moment.now, shown.now)
         moment.obstacle = shown.obstacle
@@ -58,7 +64,7 @@ extension Run {
         let next = min(shownIndex + 1, chronicle.timeline.endIndex - 1)
         let time = max(now, chronicle.timeline[next].at)
         past?.now = time
-        if start >= departure.index { departure = (chronicle.timeline.endIndex - 1, presentNow) }
+        if start >= departure.index { noteDeparture() }
         play()
         past?.playing?.rest = Run.firstLook
     }

@@ -17,7 +17,7 @@ extension ClusterView {
         if leadership.isEmpty, advice == nil {
             leadership = [state.nodes.contains { $0.isUnseen } ? .leaderUnknown : .noLeader]
         }
-        // Links that only lose all messages have a sentence of their own, and nobody has cut them.
+        // The headline says "cut off" only if a link is cut. It reports a loss of 100% in a separate claim.
         let hasCut = state.links.values.contains { $0.isCut }
         let absences = state.absences.filter { hasCut || !$0.isCutOff }
         let links = faultyLinks(besides: absences)

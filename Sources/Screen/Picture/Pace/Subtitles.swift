@@ -114,8 +114,8 @@ struct Subtitles: Sendable {
         let length = Int64(min(newest.text.count, 100))
         readAt = time + max(Subtitles.readingTimeMin, Subtitles.characterTime * length) + Subtitles.margin
         if case .overwritten = newest { readAt = readAt + .seconds(1) }
-        // What follows a command or a mere arrival says more.
         let isOneOfMany = newest.series == .calls && (hasManyCalls || queue.contains { $0.news.series == .calls })
+        // These lines get no reading time, because the next line reports their effect.
         let saysLittle = newest.isCommand || newest.isCampaign || newest.isIdleStep
         if saysLittle || isOneOfMany || newest.repairStep?.isHurried == true { readAt = time }
         lingersUntil = readAt + Subtitles.lingering
