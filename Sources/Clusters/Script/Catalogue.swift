@@ -219,9 +219,9 @@ extension CommandName {
                 "option prevote|checkquorum|noop|lease on|off":
                     "Switch an extension of the protocol.",
                 "option stay-candidate on|off":
-                    "Keep a refused candidate a candidate, as in the paper's Figure 4. Off by default.",
+                    "Keep a refused candidate a candidate, as in the paper's Figure 4.",
                 "option back-by-one on|off":
-                    "Let a leader go back one entry for each refusal, as in the paper's Figure 2. Off by default.",
+                    "Let a leader go back one entry for each refusal, as in the paper's Figure 2.",
                 "option election-timeout 150ms..300ms":
                     "Set how long a node waits for its leader before it starts an election.",
                 "option heartbeat 50ms": "Set how often a leader sends heartbeats.",
