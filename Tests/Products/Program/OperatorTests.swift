@@ -195,7 +195,10 @@ struct OperatorTests {
         try nodes.start(1, options: ["--cluster", "other"], isAlone: true)
         try nodes.start(2, 3, options: patient)
         for node in 2...3 { try awaitDiagnosis("rejects n\(node): n1 belongs to another cluster") }
-        #expect(nodes.ask(2, "GET /health").body.contains("n1 belongs to another cluster"))
+        // Until n3 has answered, n2 rightly says that it waits for its first members.
+        try nodes.wait("n2 to name the rejection") {
+            nodes.ask(2, "GET /health").body.contains("n1 belongs to another cluster")
+        }
     }
 
     @Test("a hanging disk shows everywhere, and no other node can be stopped or removed then", .long)
