@@ -73,6 +73,29 @@ struct OutcomeTests {
         #expect(!session.model.run.console.entries.contains { $0.detail.contains("overlapped") })
     }
 
+    @Test("an old answer doesn't return to the picture when an earlier try of its write is removed")
+    func removedTry() {
+        session.command("transfer 1", "option checkquorum off", "isolate 1", "incr c")
+        session.wait { session.present.acknowledgedWrites > 0 }
+        session.wait(2)
+        session.onLook = { #expect($0.model.moment.picture.clients.isEmpty) }
+        session.command("heal")
+        session.wait(1)
+        let history = session.model.moment.history.lines.map(\.news.text)
+        #expect(history.contains { $0.contains("an earlier try of c+1") }, "\(history)")
+    }
+
+    @Test("a stale read doesn't name a write that it has only overlapped")
+    func staleRead() throws {
+        session.command("transfer 1", "option checkquorum off", "rule readIndexNeedsMajority off", "set x 1")
+        session.command("isolate 1")
+        session.wait { session.leader > 1 }
+        session.command("set x 2 via \(session.leader)", "set x 3 via 1 as b", "get x via 1 as c")
+        let read = try #require(session.model.run.console.entries.last)
+        #expect(session.screen.contains("STALE") && !session.screen.contains("overlapped"), "\(session.screen)")
+        #expect(!read.detail.contains("overlapped"), "\(read)")
+    }
+
     @Test("the answer to a retry is called the earlier one only if the store has skipped the retry", .long)
     func retry() {
         session.command("incr c as a", "incr c as a retry")
