@@ -135,7 +135,7 @@ struct MessageWording {
         guard let last = entries.last(where: { $0.isCommand }) ?? entries.last else { return [count] }
         guard isNamed(last) else { return [message.entryRange.inWords, count] }
         guard entries.count > 1 else { return [last.words, count] }
-        return ["\(last.words) +\(entries.count - 1) more", count]
+        return ["\(last.words) and \(entries.count - 1) more", count]
     }
 
     private func isNamed(_ entry: ObservedEntry) -> Bool { !entry.isNoop || entry.term > lastBareTerm }
