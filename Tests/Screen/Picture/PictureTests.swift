@@ -91,6 +91,20 @@ struct PictureTests {
         #expect(writes.first { $0.to == nodes[3] }?.progress == .undeliverable)
     }
 
+    @Test("a message with several entries names the last one, and counts the others in words")
+    func severalEntries() throws {
+        var session = try Session.led()
+        try session.run("option checkquorum off", "isolate 1")
+        try session.run("incr c via 1 as a &", "incr c via 1 as b &")
+        try session.perform("heal")
+        var contents: [Picture.Content] = []
+        for _ in 1...60 {
+            session.pass(.milliseconds(5))
+            contents += session.picture.messages.map(\.content)
+        }
+        #expect(contents.contains(.words(["c+1 and 1 more", "2 entries"])), "\(Set(contents))")
+    }
+
     @Test("a message that died with its sender leaves the picture when the sender is back")
     func lostWithSender() throws {
         var session = try Session.led()
