@@ -71,6 +71,9 @@ package final class Moment: Sendable {
         return run.isPlaying ? "stop" : "play"
     }
 
+    /// The effect of Space as a verb, in the past or in the present.
+    package var clockVerb: String { playLabel ?? (isFrozen ? "run" : "freeze") }
+
     /// The distance that Left and Right go. Other programs' nodes don't report all that changes their picture.
     package var stride: Run.Stride { showsEvents || !run.present.shows(.decisions) ? .events : .changes }
 

@@ -61,7 +61,7 @@ package struct ConsoleView: View {
         var keys = ["Esc: leave"]
         if upper.count < rows.count { keys.append("Ctrl-V: later") }
         if moment.run.limits[.clock] == nil, !moment.activity.isTask {
-            keys.append("Ctrl-S: " + (moment.playLabel ?? (moment.isFrozen ? "run" : "freeze")))
+            keys.append("Ctrl-S: " + moment.clockVerb)
         }
         keys.append(moment.isPast ? "Shift-Right: forward" : "Shift-Left: back")
         if upper.count > height { keys.append("Page Up: more") }

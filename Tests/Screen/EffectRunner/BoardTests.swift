@@ -1,16 +1,16 @@
-import ScreenSupport
-import Lessons
-import ClusterControl
 import Canvas
+import ClusterControl
 import Dashboard
 import EffectRunner
 import Effort
 import Futures
+import Lessons
 import Moment
 import Picture
 import RaftAudit
 import RaftCore
 import RaftEvents
+import ScreenSupport
 import Script
 import Testing
 

@@ -6,8 +6,8 @@ import Moment
 import Picture
 import RaftCore
 import RaftEvents
-import Script
 import ScreenSupport
+import Script
 import Testing
 
 @testable import Dashboard

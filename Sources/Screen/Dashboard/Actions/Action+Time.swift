@@ -28,7 +28,7 @@ extension Action {
             return $0.isFrozen ? "Let the clock run" : "Freeze the clock"
         }
         .label(.task, text: "wait 1 s")
-        .button(.clock) { Button($0.playLabel ?? ($0.isFrozen ? "run" : "freeze"), isEnabled: !$0.activity.isTask) },
+        .button(.clock) { Button($0.clockVerb, isEnabled: !$0.activity.isTask) },
         Action(
             .freezeInConsole, needs: .clock, in: .everywhere,
             does: "In the console: do what Space does outside it.", while: { $0.hasConsole }

@@ -120,7 +120,7 @@ package struct Timeline: RandomAccessCollection, Sendable {
     }
 
     /// The indices of the events that have changed the picture, in ascending order.
-    var changes: [Int] { chapters.flatMap { $0.changes }.filter { $0 >= startIndex } }
+    var changes: ArraySlice<Int> { chapters.flatMap { $0.changes }.drop { $0 < startIndex } }
 
     /// The last of them.
     package var lastChange: Int? { chapters.last { !$0.changes.isEmpty }?.changes.last }

@@ -79,8 +79,9 @@ package struct History: Sendable {
         }
         freshSince = line.at
         if replaceParts(by: line) { return }
-        if let last = lines.last, last.cause == line.cause && last.news.isStep || last.news.isIdleStep {
-            lines.removeLast()
+        if let last = lines.last {
+            let isOwnStep = last.cause == line.cause && last.news.isStep
+            if isOwnStep || last.news.isIdleStep { lines.removeLast() }
         }
         fold(hidingNewest: true)
         lines.append(line)

@@ -156,12 +156,15 @@ struct ColumnPlan {
 
     /// True for no-ops, older skipped retries and settled changes of members, which give their room to commands.
     private func isBlank(at index: LogIndex) -> Bool {
-        let terms = logs.compactMap { $0.term(at: index) }
-        let isSkipped = !terms.isEmpty && terms.allSatisfy { retries.contains(LogPosition(term: $0, index: index)) }
-        if isSkipped, !recent.contains(index) { return true }
+        if !recent.contains(index), isSkippedRetry(at: index) { return true }
         let entries = logs.compactMap { $0.recalledEntry(at: index) }
         guard !entries.isEmpty, !entries.contains(where: { $0.isCommand }) else { return false }
         return entries.allSatisfy { $0.isNoop } || isSettled(index)
+    }
+
+    private func isSkippedRetry(at index: LogIndex) -> Bool {
+        let terms = logs.compactMap { $0.term(at: index) }
+        return !terms.isEmpty && terms.allSatisfy { retries.contains(LogPosition(term: $0, index: index)) }
     }
 
     private func distance(of index: LogIndex) -> Int { min(index, anchor).distance(to: max(index, anchor)) }
