@@ -11,7 +11,7 @@ import ScriptPlayer
 package struct Presenter {
     package let subject: Subject
     private var player: Player
-    private var reported = PresentationProgress(slides: [], work: nil, ending: nil)
+    private var reported = PresentationProgress(slides: [], .playing(awaiting: ""))
     /// Whether the script has ended.
     package private(set) var isOver = false
     /// The cluster time at which the script continues even without an event.
@@ -82,7 +82,7 @@ package struct Presenter {
         var messages = (player.warnings + player.refusals).map { DashboardMessage.refused(CommandError($0)) }
         // The screen shows events in the place of the other lines.
         _ = player.takeLines()
-        var ending: Notice?
+        var phase: LessonState.Phase = isWaiting ? .waitingForPresenter : .playing(awaiting: player.work ?? "")
         switch step {
         case .waiting(let moment): wake = moment
         case .finished(let outcome):
@@ -94,20 +94,20 @@ package struct Presenter {
             if let pace = player.performance?.pace {
                 _ = try? cluster.perform(.speed(pace), given: auditedState.clusterState)
             }
-            ending = Presenter.ending(of: outcome)
+            phase = Presenter.phase(after: outcome)
         }
-        var progress = PresentationProgress(slides: player.performance?.slides ?? [], work: player.work, ending: ending)
+        var progress = PresentationProgress(slides: player.performance?.slides ?? [], phase)
         progress.allowsSlowMotion = player.allowsSlowMotion
         if progress != reported { messages.append(.progress(progress)) }
         reported = progress
         return messages
     }
 
-    private static func ending(of outcome: Player.Outcome) -> Notice {
+    private static func phase(after outcome: Player.Outcome) -> LessonState.Phase {
         switch outcome {
-        case .passed: Notice("The end.")
-        case .failed(let line, let reason): Notice("The lesson stopped at line \(line): \(reason).", isTrouble: true)
-        case .unstartable(let reason): Notice(reason, isTrouble: true)
+        case .passed: .passed
+        case .failed(let line, let reason): .failed("The lesson stopped at line \(line): \(reason).")
+        case .unstartable(let reason): .failed(reason)
         }
     }
 }

@@ -11,7 +11,7 @@ extension Moment {
         let typed = presentation?.typed
         if typed?.given.brokenRule != nil { throw BoardError("these logs can't exist") }
         // The answers don't wait for the nodes to start.
-        if let typed, presentation?.ending == nil { return Outlook(typed.board) }
+        if let typed, presentation?.phase.hasEnded == false { return Outlook(typed.board) }
         var board = try Board(disksOf: clusterState, from: run.look?.first ?? 1)
         for node in board.rows.indices { board.rows[node].name = run.names[NodeID(node + 1)] }
         if run.shownAudit.safety.findings.contains(where: isShown) { throw BoardError("a safety property was broken") }

@@ -9,14 +9,14 @@ import ScriptPlayer
 
 extension Moment {
     /// True until a lesson's last step. A lesson has slow motion at any speed.
-    package var isInLesson: Bool { presentation.map { !$0.isSilent && $0.ending == nil } ?? false }
+    package var isInLesson: Bool { presentation.map { !$0.isSilent && !$0.phase.hasEnded } ?? false }
 
     /// True while a lesson gives the commands, and has its own words for them.
-    package var isStaged: Bool { presentation.map { !$0.isSilent && !$0.isDisturbed } ?? false }
+    package var isStaged: Bool { presentation.map { !$0.isSilent && $0.interference < .changed } ?? false }
 
     package var paceControl: Pace.Control {
         guard paceRefusal == nil, !run.awaitsFirstLeader else { return .none }
-        if let presentation, presentation.ending == nil, !presentation.allowsSlowMotion { return .none }
+        if let presentation, !presentation.phase.hasEnded, !presentation.allowsSlowMotion { return .none }
         return min(control(at: speed), isPast ? .slows : .waits)
     }
 
@@ -40,7 +40,9 @@ extension Moment {
     /// Chooses the messages that have words, and the columns that the logs keep.
     func addFocus(to context: inout Picture.Context) {
         // A board with a leader opens as if a step had sent its requests.
-        let hasStepped = run.shownRecent.isStepping || run.prologueEnd > 0 && presentation?.isTouched == false
+        let hasStepped =
+            run.shownRecent.isStepping
+            || run.prologueEnd > 0 && presentation?.interference == LessonState.Interference.none
         context.isStepping = run.past.map { $0.isAtEvent } ?? (isFrozen && hasStepped && !isStaged)
         let isAtRestingStep = isStaged && presentation?.isWorking != true && !run.isPlaying
         if !isAtRestingStep { context.heldLogs = run.shownPace?.heldLogs }

@@ -30,7 +30,7 @@ extension Moment {
     /// The question of the lesson's latest step, and whether its answer is shown; `nil` if that step has no question.
     /// The lecturer's screen may show an earlier step.
     package var latestPoll: (question: Question, isAnswered: Bool)? {
-        guard let presentation, presentation.ending == nil, !presentation.isPreparing,
+        guard let presentation, !presentation.phase.hasEnded, !presentation.isPreparing,
             case .question(let question, let isAnswered)? = presentation.slides.last?.slide,
             question.kind != .aloud || presentation.isVoteWanted || !plan.isChosen(presentation.name)
         else { return nil }

@@ -111,7 +111,7 @@ package final class Moment: Sendable {
     package var showsPicture: Bool { lens == nil && !showsEvents }
 
     /// True while the audience is asked. The way to a typed board is no part of the lecture either.
-    var keepsSecrets: Bool { isAsking || presentation.map { $0.typed != nil && $0.ending == nil } ?? false }
+    var keepsSecrets: Bool { isAsking || presentation.map { $0.typed != nil && !$0.phase.hasEnded } ?? false }
 
     package var picture: Picture { Picture(clusterState, run.shownRecent, context) }
     package var headline: Headline { Headline(clusterState, run.shownRecent, context) }
@@ -135,7 +135,7 @@ package final class Moment: Sendable {
         context.hidesComparisons = presentation?.isTest == true
         context.findings = run.shownAudit.findings.filter(isShown)
         context.staleReads = run.staleReads.map { $0.call }
-        context.removalsSince = presentation.flatMap { $0.isSilent || $0.isDisturbed ? nil : $0.indexOfChanges }
+        context.removalsSince = isStaged ? presentation?.indexOfChanges : nil
         context.firstIndex = run.prologueEnd
         context.plannedSide = plannedSide
         context.boardStart = run.boardStart

@@ -121,9 +121,11 @@ package struct Plain: Sendable {
             slide = progress.slides.last
             lines += slide.map(Plain.lines) ?? []
         }
-        if progress.ending?.isTrouble == false, let script = prologue.take() { transcript.endPrologue(script) }
-        isLessonOver = progress.ending != nil && slide != nil
-        if let ending = progress.ending { lines.append(ending.isTrouble ? Plain.error(ending.text) : ending.text) }
+        if progress.phase == .passed, let script = prologue.take() { transcript.endPrologue(script) }
+        isLessonOver = progress.phase.hasEnded && slide != nil
+        if let ending = progress.phase.ending {
+            lines.append(ending.isTrouble ? Plain.error(ending.text) : ending.text)
+        }
         return lines
     }
 

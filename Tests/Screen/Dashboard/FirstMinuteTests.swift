@@ -170,10 +170,10 @@ struct FirstMinuteTests {
         let script = try Script(parsing: "say \"one\"\nwait leader\nsay \"two\"", nodes: 5)
         stage.present(script, Start(Subject(named: "mine"), step: 1))
         stage.emit(.clock(rate: 0))
-        stage.update(.progress(PresentationProgress(slides: [.sentence("one")], work: nil, ending: nil)))
+        stage.update(.progress(PresentationProgress(slides: [.sentence("one")], .waitingForPresenter)))
         #expect(try click(on: "n next", &stage) == [.turnPage])
         stage.emit(.clock(rate: 0.1))
-        stage.update(.progress(PresentationProgress(slides: [.sentence("one")], work: "until", ending: nil)))
+        stage.update(.progress(PresentationProgress(slides: [.sentence("one")], .playing(awaiting: "until"))))
         #expect(try click(on: "n hurry", &stage).contains(.hurry))
     }
 }

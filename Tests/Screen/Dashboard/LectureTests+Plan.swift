@@ -17,12 +17,11 @@ extension LectureTests {
         stage.update(
             .planned(LecturePlan([.init(name: "test", title: "A test"), .init(name: "own.raft", title: "My own")])))
         #expect(stage.screen.contains("lesson 1 of 2 │ A test │ 1 of 3"))
-        let end = Notice("The end.")
-        emit(.sentence("Three."), ending: end, &stage)
+        emit(.sentence("Three."), in: .passed, &stage)
         #expect(stage.effects == [.lesson("own.raft", step: 1)], "a lecture has one end")
         stage.present(Self.script, Start(Subject(named: "own.raft"), step: 1))
         #expect(stage.screen.contains("lesson 2 of 2 │ A test"))
-        emit(.sentence("Three."), ending: end, &stage)
+        emit(.sentence("Three."), in: .passed, &stage)
         #expect(
             stage.press(.pageDown) == [] && stage.screen.contains("The end."), "nothing is lost by one press too many")
         for _ in 1...2 { stage.press(.pageUp) }
@@ -36,7 +35,7 @@ extension LectureTests {
         var stage = stage()
         stage.update(.planned(LecturePlan([.init(name: "test", title: "A test")], encores: ["figure-8"])))
         stage.present(Self.script, Start(Subject(named: "test"), step: 1))
-        emit(.sentence("Three."), ending: Notice("The end."), &stage)
+        emit(.sentence("Three."), in: .passed, &stage)
         #expect(stage.screen.contains("To remember") && stage.model.moment.isOwnClusterOffered)
         #expect(stage.press(.pageDown) == [])
         #expect(stage.press(.pageDown) == [.lesson("figure-8", step: 1)])
@@ -48,10 +47,10 @@ extension LectureTests {
         emit(Self.open, &stage)
         stage.type(":lesson split-vote\n")
         stage.present(Self.script, Start(Subject(named: "split-vote"), step: 1))
-        emit(.sentence("Three."), ending: Notice("The end."), &stage)
+        emit(.sentence("Three."), in: .passed, &stage)
         #expect(stage.effects == [.screen(.keepProgress("split-vote")), .lesson("test", step: 2)])
         stage.present(Self.script, Start(Subject(named: "test"), step: 2))
-        emit(.sentence("Three."), ending: Notice("The end."), &stage)
+        emit(.sentence("Three."), in: .passed, &stage)
         #expect(stage.effects == [])
     }
 
@@ -124,7 +123,7 @@ extension LectureTests {
         stage.present(Self.script, Start(Subject(named: "test"), step: 1))
         stage.update(.events(stage.bench.events, now: stage.bench.now))
         stage.emit(.node(NodeID(3), .zero, .paused))
-        emit(.sentence("One."), work: "until all are here", &stage)
+        emit(.sentence("One."), in: .playing(awaiting: "until all are here"), &stage)
         #expect(stage.screen.contains("Waiting for n3"))
         stage.emit(.node(NodeID(3), .zero, .resumed))
         #expect(stage.screen.contains("until all are here"))

@@ -35,7 +35,7 @@ struct LectureTests {
     }
 
     /// Shows `slide` unless it is shown already. The answer to a question replaces the question.
-    func emit(_ slide: Slide?, work: String? = nil, ending: Notice? = nil, _ stage: inout Stage) {
+    func emit(_ slide: Slide?, in phase: LessonState.Phase = .waitingForPresenter, _ stage: inout Stage) {
         var slides = stage.model.run.presentation?.slides.map(\.slide) ?? []
         if let slide, slides.last != slide {
             if case (.question(let one, _), .question(let other, _)?) = (slide, slides.last), one == other {
@@ -43,7 +43,7 @@ struct LectureTests {
             }
             slides.append(slide)
         }
-        stage.update(.progress(PresentationProgress(slides: slides, work: work, ending: ending)))
+        stage.update(.progress(PresentationProgress(slides: slides, phase)))
     }
 
     @Test("a lesson shows its current step, and Page Down continues it")
@@ -52,7 +52,7 @@ struct LectureTests {
         #expect(stage.screen.contains("A test │ 1 of 3"))
         #expect(stage.screen.contains("One."))
         #expect(stage.press(.pageDown) == [.turnPage])
-        emit(.sentence("One."), work: "wait leader", &stage)
+        emit(.sentence("One."), in: .playing(awaiting: "wait leader"), &stage)
         #expect(stage.screen.contains("… wait leader"))
         #expect(stage.model.run.presentation?.step == 1)
         emit(.question(Self.question, isAnswered: false), &stage)
@@ -67,7 +67,7 @@ struct LectureTests {
         stage.update(.events(stage.bench.events, now: stage.bench.now))
         #expect(stage.screen.contains(" Saved ─") && !stage.screen.contains("of 0"))
         #expect(stage.screen.contains("plays by itself"))
-        emit(nil, ending: .init("The end.", isTrouble: false), &stage)
+        emit(nil, in: .passed, &stage)
         #expect(stage.screen.contains("The end."))
         #expect(!stage.screen.contains("plays by itself"))
         #expect(stage.press(.pageDown) == [.endLesson], "it was played for the state that it ends in")
@@ -192,10 +192,10 @@ struct LectureTests {
         stage.update(.events(stage.bench.events, now: stage.bench.now))
         #expect(stage.screen.contains("3 of 3") && stage.screen.contains("preparing step 3"))
         let slides = [Slide.sentence("One."), .question(Self.question, isAnswered: true)]
-        stage.update(.progress(PresentationProgress(slides: slides, work: "wait leader", ending: nil)))
+        stage.update(.progress(PresentationProgress(slides: slides, .playing(awaiting: "wait leader"))))
         #expect(stage.screen.contains("preparing step 3") && !stage.screen.contains("Who leads?"))
         #expect(stage.type("X") == [], "nothing disturbs it")
-        stage.update(.progress(PresentationProgress(slides: slides + [.sentence("Three.")], work: nil, ending: nil)))
+        stage.update(.progress(PresentationProgress(slides: slides + [.sentence("Three.")], .waitingForPresenter)))
         #expect(stage.slide == .sentence("Three.") && !stage.screen.contains("preparing"))
         stage.press(.pageUp)
         #expect(stage.slide == .question(Self.question, isAnswered: true))
@@ -236,10 +236,9 @@ struct LectureTests {
         var plain = Plain()
         _ = plain.begin(Self.script, named: "test")
         let kill = Command.nodes(.kill, [.leader])
-        _ = plain.apply(PresentationProgress(slides: [.sentence("One.")], work: nil, ending: nil))
+        _ = plain.apply(PresentationProgress(slides: [.sentence("One.")], .waitingForPresenter))
         #expect(plain.enter("kill leader").effects == [.perform(kill)])
-        let ending = Notice("The end.")
-        _ = plain.apply(PresentationProgress(slides: [.sentence("One.")], work: nil, ending: ending))
+        _ = plain.apply(PresentationProgress(slides: [.sentence("One.")], .passed))
         #expect(plain.enter("freeze").effects == [.perform(.freeze)])
         #expect(plain.enter("kill leader").effects == [.endLesson, .restore, .perform(kill)])
         #expect(plain.enter("kill leader").effects == [.perform(kill)])
@@ -252,7 +251,7 @@ struct LectureTests {
         stage.type("s")
         #expect(stage.press(.down, .enter) == [.lesson(lessons[1], step: 1)])
         stage.present(Self.script, Start(Subject(named: lessons[1]), step: 1))
-        emit(.sentence("One."), ending: .init("The end.", isTrouble: false), &stage)
+        emit(.sentence("One."), in: .passed, &stage)
         stage.type("s")
         let (list, titles) = (stage.model.screen.frame, stage.model.classroom.plan.parts.map(\.title))
         #expect(list.contains("✓ \(titles[1])") && !list.contains("✓ \(titles[0])"))
@@ -272,7 +271,7 @@ struct LectureTests {
         for (row, lesson) in zip(rows, Lesson.onEtcd) { #expect(row.contains(lesson.title)) }
         stage.press(.escape)
         stage.present(Self.script, Start(Subject(named: Lesson.onEtcd[0].name), step: 1))
-        emit(.sentence("One."), ending: .init("The end.", isTrouble: false), &stage)
+        emit(.sentence("One."), in: .passed, &stage)
         #expect(stage.press(.pageDown) == [.lesson(Lesson.onEtcd[1].name, step: 1)])
     }
 
@@ -281,7 +280,7 @@ struct LectureTests {
         var stage = stage()
         stage.update(
             .planned(LecturePlan(["test", "second", "third"].map { .init(name: $0, title: "Title of \($0)") })))
-        emit(.sentence("Three."), ending: Notice("The end."), &stage)
+        emit(.sentence("Three."), in: .passed, &stage)
         stage.type("qq")
         #expect(stage.press(.pageDown) == [.lesson("second", step: 1)])
         stage.type("X")
@@ -290,7 +289,7 @@ struct LectureTests {
         // A lesson outside the plan, after the second one, leads on to the third.
         stage.present(Self.script, Start(Subject(named: "second"), step: 1))
         stage.present(Self.script, Start(Subject(named: "another"), step: 1))
-        emit(.sentence("One."), ending: Notice("The end."), &stage)
+        emit(.sentence("One."), in: .passed, &stage)
         #expect(stage.press(.pageDown) == [.lesson("third", step: 1)])
     }
 
@@ -308,13 +307,13 @@ struct LectureTests {
 
     private var failed: PresentationProgress {
         PresentationProgress(
-            slides: [.sentence("One.")], work: nil, ending: Notice("The lesson stopped.", isTrouble: true))
+            slides: [.sentence("One.")], .failed("The lesson stopped."))
     }
 
     @Test("after a lesson's end, the audience can use the cluster as soon as the lecturer allows it")
     func plays() {
         var stage = stage()
-        emit(.sentence("Three."), ending: Notice("The end."), &stage)
+        emit(.sentence("Three."), in: .passed, &stage)
         stage.type("A")
         #expect(stage.model.run.presentation != nil)
         #expect(stage.type("u").contains(.screen(.audience(.play(true)))))
@@ -368,7 +367,7 @@ struct LectureTests {
     @Test("after a lesson's end, the first command undoes its faults, and Page Down then keeps the cluster")
     func ends() {
         var stage = stage()
-        emit(.sentence("Three."), ending: .init("The end.", isTrouble: false), &stage)
+        emit(.sentence("Three."), in: .passed, &stage)
         let effects = stage.type("X")
         #expect(effects.prefix(2) == [.endLesson, .restore] && effects.last == .perform(.nodes(.kill, [.leader])))
         #expect(stage.press(.pageDown) == [])
@@ -378,7 +377,7 @@ struct LectureTests {
     @Test("a lesson that fails shows the reason, and Page Down repeats the step")
     func fails() {
         var stage = stage()
-        emit(.sentence("One."), ending: .init("Stopped at line 7.", isTrouble: true), &stage)
+        emit(.sentence("One."), in: .failed("Stopped at line 7."), &stage)
         #expect(stage.screen.contains("Stopped at line 7."))
         #expect(stage.press(.pageDown) == [.lesson("test", step: 1)])
     }

@@ -50,13 +50,13 @@ struct PlayedLesson {
             player.handle(events)
             _ = model.update(.events(events, now: cluster.now))
             let step = player.advance(on: cluster)
-            _ = model.update(
-                .progress(
-                    PresentationProgress(slides: player.performance?.slides ?? [], work: player.work, ending: nil)))
+            let isWaiting = player.slide != nil && player.work == nil
+            let phase: LessonState.Phase = isWaiting ? .waitingForPresenter : .playing(awaiting: player.work ?? "")
+            _ = model.update(.progress(PresentationProgress(slides: player.performance?.slides ?? [], phase)))
             switch step {
             case .finished: return nil
             case .waiting(let moment):
-                if player.slide != nil, player.work == nil {
+                if isWaiting {
                     let events = cluster.takeEvents()
                     player.handle(events)
                     _ = model.update(.events(events, now: cluster.now))

@@ -76,7 +76,7 @@ struct SceneTests {
         var slides = try #require(model.run.presentation).slides.map(\.slide)
         guard case .question(let question, _) = slides.removeLast() else { return #expect(Bool(false)) }
         slides.append(.question(question, isAnswered: true))
-        _ = model.update(.progress(PresentationProgress(slides: slides, work: nil, ending: nil)))
+        _ = model.update(.progress(PresentationProgress(slides: slides, .waitingForPresenter)))
         #expect(model.screen.scene.step?.remark.hasPrefix(number == 4 ? "That is right" : "Not quite") == true)
         #expect(model.update(.pointed(.choice(2))).isEmpty)
     }

@@ -164,12 +164,12 @@ enum View: String, CaseIterable {
         stage.present(script, Start(Subject(named: "elections"), step: 1))
         stage.update(.events(stage.bench.events, now: stage.bench.now))
         if self == .pictureSentence || self == .pictureQuestion { stage.type("b") }
-        stage.update(.progress(PresentationProgress(slides: [.sentence(sentence)], work: nil, ending: nil)))
+        stage.update(.progress(PresentationProgress(slides: [.sentence(sentence)], .waitingForPresenter)))
         guard self == .question || self == .pictureQuestion else { return stage }
         stage.act { $0.elect(NodeID(2)) }
         func ask(isAnswered: Bool) {
             let slides = [Slide.sentence(sentence), .question(question, isAnswered: isAnswered)]
-            stage.update(.progress(PresentationProgress(slides: slides, work: nil, ending: nil)))
+            stage.update(.progress(PresentationProgress(slides: slides, .waitingForPresenter)))
         }
         ask(isAnswered: false)
         stage.type("2")

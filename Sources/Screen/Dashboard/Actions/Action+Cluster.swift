@@ -238,7 +238,7 @@ extension Moment {
     fileprivate func offersRevival(of node: NodeID) -> Bool {
         if activity.isTask { return isLive && node != selected }
         guard let presentation else { return hasKeySlots }
-        return presentation.isTouched && !isPast
+        return presentation.interference > .none && !isPast
     }
 
     /// `kill n2` or `revive n2`.

@@ -188,19 +188,19 @@ extension Moment {
 
     /// The destination of a lesson's primary button; `nil` after a script that plays by itself.
     fileprivate var wayOn: WayOn? {
-        guard let presentation, presentation.typed == nil, !presentation.isSilent || presentation.ending == nil else {
+        guard let presentation, presentation.typed == nil, !presentation.isSilent || !presentation.phase.hasEnded else {
             return nil
         }
-        guard presentation.isAtLatest, presentation.ending?.isTrouble == false else { return .step }
+        guard presentation.isAtLatest, presentation.phase == .passed else { return .step }
         if presentation.subject.isAnswer { return .questions }
         return nextItem == nil && test == nil ? .lessons : .step
     }
 
     fileprivate var effectOfNext: String {
         guard let presentation, presentation.isAtLatest, !isPast else { return "next" }
-        if presentation.ending?.isTrouble == true { return "repeat the step" }
-        if presentation.ending != nil, test != nil { return "your result" }
-        if presentation.ending != nil { return "next \(nextItem?.kind.rawValue ?? "lesson")" }
+        if presentation.phase.hasFailed { return "repeat the step" }
+        if presentation.phase == .passed, test != nil { return "your result" }
+        if presentation.phase == .passed { return "next \(nextItem?.kind.rawValue ?? "lesson")" }
         if presentation.isWorking { return isFrozen ? "continue" : "skip ahead" }
         if wouldSkipQuestion { return "skip" }
         return isAsking && chosenCommand == nil ? "show the answer" : "next"

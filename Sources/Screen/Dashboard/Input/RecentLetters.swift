@@ -126,7 +126,8 @@ private enum Lasting: String, CaseIterable {
 extension RecentLetters.Snapshot {
     /// Returns true if the letters have made the lesson's script run on.
     fileprivate func isLeft(by present: Presentation?, after done: [Effect]) -> Bool {
-        guard let presentation = activity.presentation, let present, presentation.work == nil, done.contains(.turnPage)
+        guard let presentation = activity.presentation, let present, presentation.phase.awaited == nil,
+            done.contains(.turnPage)
         else { return false }
         return present.slide == presentation.slide || present.slides.count > presentation.slides.count
     }
@@ -136,7 +137,7 @@ extension RecentLetters.Snapshot {
         run.past = past
         run.isUsed = isUsed || run.isUsed && run.hasData && !activity.isScript
         guard let presentation = activity.presentation else { return }
-        if !run.activity.isScript || presentation.ending != nil {
+        if !run.activity.isScript || presentation.phase.hasEnded {
             run.presentation = presentation
         } else if let present = run.presentation, present.slides.count == presentation.slides.count {
             _ = run.presentation?.turn(by: presentation.shown - present.shown)

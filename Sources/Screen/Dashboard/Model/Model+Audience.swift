@@ -15,7 +15,7 @@ extension Model {
     /// Passes an order to the web page. Before the audience may use the cluster, a finished lesson's faults are undone.
     mutating func order(_ order: AudienceOrder) {
         if order == .close { overlays.closeAll() }
-        if order == .play(true), run.presentation?.ending?.isTrouble == false { leaveActivity() }
+        if order == .play(true), run.presentation?.phase == .passed { leaveActivity() }
         effects.append(.screen(.audience(order)))
     }
 

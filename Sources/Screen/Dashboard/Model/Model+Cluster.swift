@@ -83,12 +83,9 @@ extension Model {
 
     /// Prepares the activity for a command of the user. Returns false if the command must not be carried out.
     private mutating func admit(_ command: Command, runsClock: Bool) -> Bool {
-        run.presentation?.isTouched = true
         // Other programs take long to start, so their lesson continues until a line fails.
-        let passesTime = command == .thaw || command.capability == .steps
-        if passesTime, present.shows(.algorithm), run.presentation?.isPresenting == true {
-            run.presentation?.wasThawed = true
-        }
+        let passesTime = (command == .thaw || command.capability == .steps) && present.shows(.algorithm)
+        run.presentation?.state.apply(.interfered(passesTime ? .timePassed : .touched))
         let changesCluster =
             ![.clock, .steps].contains(command.capability) && (present.leader != nil || !command.needsLeader)
         guard changesCluster else { return true }
@@ -97,7 +94,7 @@ extension Model {
             run.isUsed = run.isUsed || command.leavesMark
             return true
         }
-        guard presentation.ending?.isTrouble == false else {
+        guard presentation.phase == .passed else {
             return presentation.isSilent || disturb(presentation, by: command, runsClock: runsClock)
         }
         guard !run.isUsed else { return true }
@@ -118,7 +115,7 @@ extension Model {
             reject("wait a moment: the lesson prepares step \(presentation.start.step)")
             return false
         }
-        run.presentation?.isDisturbed = true
+        run.presentation?.state.apply(.interfered(.changed))
         if runsClock, !command.actsOnMessages { runClock() }
         // After a fault, the audience wants to see an election. Timers that the lesson holds would prevent it.
         if command.isFault, present.nodes.contains(where: { $0.isTimerHeld }) {

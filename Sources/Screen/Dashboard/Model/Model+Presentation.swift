@@ -37,7 +37,7 @@ extension Model {
     /// Updates the lesson's progress.
     mutating func apply(_ progress: PresentationProgress) {
         guard var presentation = run.presentation else { return }
-        if let ending = progress.ending, presentation.subject.name == nil, !presentation.subject.isDemonstration {
+        if let ending = progress.phase.ending, presentation.subject.name == nil, !presentation.subject.isDemonstration {
             let verdict = verdict(onReplayOf: presentation.script, ending: ending)
             if presentation.subject.isRestoring { return endRestoring(with: verdict) }
             if verdict.isTrouble, !ending.isTrouble { show(verdict) }
@@ -59,7 +59,7 @@ extension Model {
         {
             noteFinished(name)
         }
-        if progress.ending?.isTrouble == false { finish(presentation) }
+        if presentation.phase == .passed { finish(presentation) }
         if let sequel = presentation.start.sequel, presentation.isPresenting, !presentation.isPreparing {
             run.presentation?.start.sequel = nil
             switch sequel {
@@ -70,10 +70,14 @@ extension Model {
             }
         }
         // A script that fails freezes the clock, but the presenter's experiment continues.
-        if presentation.isAbandoned, run.audit.findings.isEmpty, present.rate > 0 { effects.append(.perform(.thaw)) }
-        if presentation.ending?.isTrouble == true, !presentation.isSilent { recover(presentation) }
+        if presentation.phase == .abandoned, run.audit.findings.isEmpty, present.rate > 0 {
+            effects.append(.perform(.thaw))
+        }
+        if presentation.phase.hasFailed, !presentation.isSilent { recover(presentation) }
         // The first step leaves a notice on the command line's options in place.
-        guard isNew, presentation.isTouched || presentation.slides.count > presentation.start.step else { return }
+        let isUntouchedOpening =
+            presentation.interference == .none && presentation.slides.count <= presentation.start.step
+        guard isNew, !isUntouchedOpening else { return }
         say(follows ? "" : "the lesson is at its next step: End or Esc shows it")
     }
 
@@ -82,7 +86,7 @@ extension Model {
     private mutating func recover(_ presentation: Presentation) {
         let step = max(presentation.start.step, presentation.slides.count + 1)
         var start = step == presentation.start.step ? presentation.start : Start(presentation.subject, step: step)
-        if !presentation.isTouched {
+        if presentation.interference == .none {
             guard Lesson(named: presentation.name) != nil || presentation.subject.isDemonstration,
                 present.shows(.algorithm),
                 run.audit.findings.isEmpty, start.failures < 2
@@ -159,18 +163,26 @@ extension Model {
             return
         }
         if run.past != nil { return run.returnToPresent() }
-        if presentation.ending?.isTrouble == true { return repeatStep() }
-        if presentation.typed != nil, classroom.plan.origin == nil {
+        switch presentation.phase {
+        case .failed: repeatStep()
+        case _ where presentation.typed != nil && classroom.plan.origin == nil:
             let left = run.isWhatIf ? "the what-if" : "these logs"
-            return advise(
-                "\(moment.recipe(for: .futures)) shows the futures, and \(moment.recipe(for: .exit)) leaves \(left)")
+            advise("\(moment.recipe(for: .futures)) shows the futures, and \(moment.recipe(for: .exit)) leaves \(left)")
+        case .passed: leadOn(from: presentation)
+        case .preparing, .playing, .waitingForPresenter, .abandoned: playOn(presentation)
         }
-        if presentation.ending != nil {
-            if presentation.isSilent { return leaveActivity() }
-            if presentation.subject.isAnswer { return listQuestions() }
-            if let test = moment.test { return showResult(of: test) }
-            return continueLecture()
-        }
+    }
+
+    /// Goes to what follows a lesson that has ended.
+    private mutating func leadOn(from presentation: Presentation) {
+        if presentation.isSilent { return leaveActivity() }
+        if presentation.subject.isAnswer { return listQuestions() }
+        if let test = moment.test { return showResult(of: test) }
+        continueLecture()
+    }
+
+    /// Continues the script, on a fresh cluster if the user has spoilt this one.
+    private mutating func playOn(_ presentation: Presentation) {
         if case .commands = presentation.start.sequel { run.presentation?.start.sequel = .turns(1) }
         if presentation.isWorking, present.rate > 0 { effects.append(.hurry) }
         if let choice = moment.chosenCommand {
@@ -178,7 +190,7 @@ extension Model {
             if let tie = moment.tie { say(tie) }
         }
         // The answer to a question needs no cluster.
-        guard presentation.isOffCourse, presentation.isAbandoned || !moment.isAsking else {
+        guard presentation.isOffCourse, presentation.phase == .abandoned || !moment.isAsking else {
             return effects.append(.turnPage)
         }
         var turns = presentation.slides.isEmpty ? 0 : 1
@@ -235,7 +247,7 @@ extension Model {
 
     mutating func beginFreeUse(runsClock: Bool = true) {
         // A saved script is played to reach its final state, so don't undo anything.
-        let isKept = run.presentation.map { $0.isSilent && $0.ending != nil && $0.typed == nil } ?? true
+        let isKept = run.presentation.map { $0.isSilent && $0.phase.hasEnded && $0.typed == nil } ?? true
         let farewell =
             run.presentation?.typed == nil ? Presentation.farewell(present) : "these nodes now run freely"
         closePresentation(at: run.chronicle.timeline.endIndex)

@@ -70,7 +70,9 @@ package struct LessonStep: Hashable, Sendable {
     private static func remark(on presentation: Presentation, at moment: Moment) -> String {
         guard presentation.isAtLatest else { return "" }
         if moment.isPast { return "The picture shows an earlier moment. Next returns to this step." }
-        if presentation.isDisturbed { return "You changed the cluster. The lesson continues on a fresh one." }
+        if presentation.interference == .changed {
+            return "You changed the cluster. The lesson continues on a fresh one."
+        }
         if presentation.isWorking { return moment.isFrozen ? "The clock is frozen." : "Watch the cluster …" }
         guard case .question(let question, isAnswered: true)? = presentation.slide, question.isPrediction,
             let guess = moment.markedChoice

@@ -36,19 +36,8 @@ package struct Presentation: Sendable {
     package private(set) var shown: Int = 0
     /// The choice that the presenter marked as the audience's guess, counted from 1.
     package private(set) var guess: Int?
-    /// The condition or client's response that the lesson waits for, in words; empty if it waits for neither. `nil`
-    /// while it waits for the presenter.
-    package private(set) var work: String?
-    package private(set) var ending: Notice?
+    package var state: LessonState = LessonState()
     private(set) var allowsSlowMotion = false
-    /// True if the presenter has given any command, even one for the clock.
-    package var isTouched: Bool = false
-    /// True if time has passed that the script doesn't know of.
-    package var wasThawed: Bool = false
-    /// True if a command has changed the cluster. The script can't continue from such a state.
-    package var isDisturbed: Bool = false
-    /// True if the script has failed after such a command. That is to be expected, so it isn't shown.
-    package private(set) var isAbandoned: Bool = false
 
     package init(_ start: Start, script: Script) {
         self.start = start
@@ -65,6 +54,15 @@ package struct Presentation: Sendable {
         for case .question(let question, _) in allSlides where !question.commands.isEmpty { promises = Promises() }
         let hasLoad = script.statements.contains { if case .command(.load) = $0.kind { true } else { false } }
         showsClients = hasLoad && promises == nil
+        state.apply(.reported(phase, isBeforeFirstStep: isBeforeFirstStep))
+    }
+
+    package var phase: LessonState.Phase { state.phase }
+    package var interference: LessonState.Interference { state.interference }
+
+    /// The last words of a script that has ended. Those of typed logs introduce them.
+    package var ending: Notice? {
+        if let typed, phase == .passed { Notice(typed.introduction) } else { phase.ending }
     }
 
     package var subject: Subject { start.subject }
@@ -75,16 +73,18 @@ package struct Presentation: Sendable {
     package var isSilent: Bool { allSlides.isEmpty }
 
     /// True once the user has begun to work with a typed board. Its introduction then makes room.
-    package var isIntroductionOver: Bool { typed != nil && isTouched && ending?.isTrouble == false }
+    package var isIntroductionOver: Bool { typed != nil && interference > .none && phase == .passed }
 
     /// The step to which a detour returns; `nil` unless this is an unfinished lesson.
     package var bookmark: Bookmark? {
-        guard case .lesson(let name) = subject, ending == nil, !isSilent else { return nil }
+        guard case .lesson(let name) = subject, !phase.hasEnded, !isSilent else { return nil }
         return Bookmark(lesson: name, number: namedStep)
     }
 
     /// Whether the steps before the first shown one are being repeated.
-    package var isPreparing: Bool { slides.count < start.step && start.step > 1 && ending == nil }
+    package var isPreparing: Bool { if case .preparing = phase { true } else { false } }
+
+    private var isBeforeFirstStep: Bool { start.step > 1 && slides.count < start.step }
 
     /// The slide on the screen; `nil` before the first one.
     package var slide: Slide? { slides.indices.contains(shown) ? slides[shown].slide : nil }
@@ -125,21 +125,21 @@ package struct Presentation: Sendable {
 
     /// The title above the step. In a test, it has the question's number, to which the result refers.
     package var heading: String {
-        isAtTestQuestion && !isPreparing && ending == nil ? "\(title), question \(numberOfQuestion(at: step))" : title
+        isAtTestQuestion && !isPreparing && !phase.hasEnded ? "\(title), question \(numberOfQuestion(at: step))" : title
     }
 
     /// Returns the number of the last step that began by a timeline index.
     package func step(at index: Int) -> Int { max(1, slides.count { $0.index <= index }) }
 
     /// Whether the lesson waits for the presenter to continue.
-    package var isPresenting: Bool { work == nil && ending == nil && !slides.isEmpty && !isDisturbed }
+    package var isPresenting: Bool { phase == .waitingForPresenter && interference < .changed }
 
     /// Whether a script line is running while the screen shows the latest slide. The lesson then continues without the
     /// presenter.
-    package var isWorking: Bool { isAtLatest && work != nil && ending == nil }
+    package var isWorking: Bool { isAtLatest && phase.awaited != nil }
 
     /// True if the lesson can continue only on a fresh cluster.
-    package var isOffCourse: Bool { ending == nil && (isDisturbed || wasThawed) }
+    package var isOffCourse: Bool { !phase.hasEnded && interference >= .timePassed }
 
     /// Returns the notice after a lesson has ended and the cluster is restored. Its stopped nodes stay down.
     package static func farewell(_ state: ClusterState) -> String {
@@ -150,12 +150,16 @@ package struct Presentation: Sendable {
 
     /// Whether the next slide is a question, whose answer the screen must not give away.
     package var isBeforeQuestion: Bool {
-        if case .question? = allSlides.dropFirst(slides.isEmpty ? 0 : step).first { !isDisturbed } else { false }
+        if case .question? = allSlides.dropFirst(slides.isEmpty ? 0 : step).first {
+            interference < .changed
+        } else {
+            false
+        }
     }
 
     /// True if the screen shows a question or its answer, and the cluster is as it was when the question was asked.
     var restsAtQuestion: Bool {
-        if case .question? = slide { !isWorking && !isOffCourse && ending == nil } else { false }
+        if case .question? = slide { !isWorking && !isOffCourse && !phase.hasEnded } else { false }
     }
 
     /// The timeline index of the slide before the open question; `nil` if the screen shows none. Later events are
@@ -176,14 +180,12 @@ package struct Presentation: Sendable {
     ///
     /// - Parameter follows: Whether the screen goes to the new slide.
     package mutating func apply(_ progress: PresentationProgress, follows: Bool, index: Int) -> Bool {
-        isAbandoned = isDisturbed && progress.ending?.isTrouble == true
-        (work, ending) = isAbandoned ? (nil, nil) : (progress.work, progress.ending)
-        if let typed, ending?.isTrouble == false { ending = Notice(typed.introduction) }
         allowsSlowMotion = progress.allowsSlowMotion
         let count = slides.count
         for (number, slide) in progress.slides.enumerated() {
             if number < count { slides[number].slide = slide } else { slides.append((slide, index)) }
         }
+        state.apply(.reported(progress.phase, isBeforeFirstStep: isBeforeFirstStep))
         guard slides.count > count else { return false }
         if follows { shown = slides.count - 1 }
         (guess, isVoteWanted) = (nil, false)
@@ -221,7 +223,7 @@ package struct EndedLesson: Codable, Sendable {
     package init(_ presentation: Presentation) {
         name = presentation.name
         step = presentation.namedStep
-        isFinished = presentation.ending?.isTrouble == false
+        isFinished = presentation.phase == .passed
     }
 }
 
@@ -251,16 +253,9 @@ extension Slide {
 package struct PresentationProgress: Equatable, Sendable {
     /// The slides that the audience has seen.
     package var slides: [Slide]
-    /// The condition or client's response that the lesson waits for, in words; empty if it waits for neither. `nil`
-    /// while it waits for the presenter.
-    package var work: String?
-    package var ending: Notice?
+    package var phase: LessonState.Phase
     /// False while the script or the presenter decides the clock's rate alone.
     package var allowsSlowMotion: Bool = false
 
-    package init(slides: [Slide], work: String?, ending: Notice?) {
-        self.slides = slides
-        self.work = work
-        self.ending = ending
-    }
+    package init(slides: [Slide], _ phase: LessonState.Phase) { (self.slides, self.phase) = (slides, phase) }
 }

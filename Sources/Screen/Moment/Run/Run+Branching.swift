@@ -37,7 +37,7 @@ extension Run {
         staleReads = staleReads.filter { $0.sequence <= present.sequence }
         reportedFindings = audit.findings.count
         unseenSkip = unseenSkip.flatMap { $0 <= moment.index ? $0 : nil }
-        presentation?.isTouched = true
+        presentation?.state.apply(.interfered(.touched))
         isUsed = true
         reopenCalls()
     }
@@ -69,7 +69,7 @@ extension Moment {
 
     /// True if a command in the past plays the lesson's step again on new nodes.
     package var repeatsStepInPast: Bool {
-        presentation.map { $0.typed == nil || $0.ending?.isTrouble != false } ?? false
+        presentation.map { $0.typed == nil || $0.phase != .passed } ?? false
     }
 
     /// True if the screen shows an earlier moment from which a command can continue.

@@ -72,7 +72,9 @@ extension Run {
     /// The timeline index of the latest step after which the lesson has changed the picture; `nil` if the user has made
     /// a move since. A lesson's own commands are no moves of the user.
     private var startOfLessonStep: Int? {
-        guard let presentation, !presentation.isSilent, !presentation.isDisturbed, !isUsed else { return nil }
+        guard let presentation, !presentation.isSilent, presentation.interference < .changed, !isUsed else {
+            return nil
+        }
         let steps = presentation.slides.map { $0.index }
         // Playing turns the steps back, too. Only a step that the user has turned back to is the one to show again.
         let isTurnedBack = !presentation.isAtLatest && !isPlaying && steps.contains(shownIndex)

@@ -51,7 +51,7 @@ package struct LessonText: View {
         let note =
             moment.sizeClass == .narrow
             ? (presentation.isSilent ? nil : presentation.progress)
-            : voteLine ?? (presentation.isSilent && presentation.ending == nil ? "plays by itself" : nil)
+            : voteLine ?? (presentation.isSilent && !presentation.phase.hasEnded ? "plays by itself" : nil)
         let end = pane.columns - (note.map { Glyph.width(of: $0) + 3 } ?? 0)
         canvas.fill(symbols.barLine, row: 0, columns: 0..<pane.columns, style: Style(.shade))
         canvas.write(" \(title(of: presentation)) ", row: 0, column: 0, style: .faint, limit: end, cutMark: "… ")
@@ -96,7 +96,7 @@ package struct LessonText: View {
                 + lines(afterEnding(of: presentation), .faint)
         }
         let work =
-            presentation.isAtLatest && presentation.isDisturbed
+            presentation.isAtLatest && presentation.interference == .changed
             ? lines("You changed the cluster. \(nextKey) continues the lesson on a fresh one.", .plain)
             : presentation.isWorking
                 ? missingPhones.map { lines($0, .plain) } ?? lines(workLine(of: presentation), .faint) : []
@@ -118,12 +118,12 @@ package struct LessonText: View {
     private func workLine(of presentation: Presentation) -> String {
         moment.isFrozen
             ? "The clock is frozen. \(moment.hasConsole ? "Ctrl-S" : "n or Space") lets it run."
-            : "\(symbols.ellipsis) \(presentation.work ?? "")"
+            : "\(symbols.ellipsis) \(presentation.phase.awaited ?? "")"
     }
 
     /// Returns what the user can do after the lesson has ended.
     private func afterEnding(of presentation: Presentation) -> String {
-        if presentation.ending?.isTrouble == true { return "\(nextKey): take this step again, on a fresh cluster." }
+        if presentation.phase.hasFailed { return "\(nextKey): take this step again, on a fresh cluster." }
         if let typed = presentation.typed {
             guard moment.lens != .futures else { return "" }
             guard typed.isLed else {
@@ -148,7 +148,8 @@ package struct LessonText: View {
 
     /// The phones that the lesson waits for, as a sentence; `nil` if it waits for something else.
     var missingPhones: String? {
-        guard moment.run.traits.hasPhones, moment.run.present.rate > 0, presentation?.work?.isEmpty == false else {
+        guard moment.run.traits.hasPhones, moment.run.present.rate > 0, presentation?.phase.awaited?.isEmpty == false
+        else {
             return nil
         }
         let paused = moment.run.present.nodes.filter { $0.isPaused }

@@ -132,7 +132,7 @@ struct Proofreader {
             "a node lacks its typed name": moment.run.names.keys.contains { id in
                 spoken.contains { $0.contains("\(id)") && !$0.contains("\(id) S") && !$0.contains("←n") }
             },
-            "the board's unseen history has left marks": !presentation.isTouched && timeline.contains("■"),
+            "the board's unseen history has left marks": presentation.interference == .none && timeline.contains("■"),
             "the marks and the label are about different requests": picture.messages.contains(where: isMarkedElsewhere),
         ]
     }
