@@ -92,7 +92,7 @@ enum PromptName: String, CaseIterable {
 
 /// The name of a line that only scripts have.
 enum ScriptName: String, CaseIterable {
-    case title, source, cluster, boot, say, display, ask, elect, choose, sleep, wait, expect, when, tolerate
+    case title, source, cluster, boot, say, display, move, ask, elect, choose, sleep, wait, expect, when, tolerate
     case forbid, once, goal, hint, solved, begin
 }
 
@@ -312,6 +312,8 @@ extension ScriptName {
                 "display futures": "Show who can win, and which entries are safe.",
                 "display picture": "Show the picture.",
             ]
+        case .move:
+            ["move KEY": "Let a student give the next line's command with its usual key, instead of n."]
         case .ask:
             [
                 "ask \"TEXT\" \"CHOICE\" \"CHOICE\" answer 2 [aloud]":

@@ -3,6 +3,14 @@ package enum Slide: Hashable, Sendable {
     case sentence(String)
     /// A question. Its answer is shown only if `isAnswered` is true.
     case question(Question, isAnswered: Bool)
+
+    /// The sentence or the question.
+    package var text: String {
+        switch self {
+        case .sentence(let text): text
+        case .question(let question, _): question.sentence
+        }
+    }
 }
 
 extension Script {

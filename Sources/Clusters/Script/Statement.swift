@@ -37,6 +37,8 @@ package struct Statement: Hashable, Sendable {
         case say(String)
         /// The view for the next sentence or question; `nil` for the picture.
         case display(Lens?)
+        /// The key with which a student gives the next line's command.
+        case move(Move.Key)
         /// A question whose answer the audience predicts.
         case ask(Question)
         /// A command to the cluster.
@@ -142,6 +144,7 @@ package struct Script: Hashable, Sendable {
                 throw error
             }
         }
+        try checkedMoves()
     }
 
     private static let linesMax = 100_000
@@ -221,11 +224,13 @@ extension Statement.Kind {
         case .when(_, let command): [.armedCommands, command.capability]
         case .command(let command): [command.capability(isFirst: isFirst)]
         case .shorthand(let shorthand): [shorthand.name.capability]
-        case .title, .source, .cluster, .tolerate, .say, .display, .sleep, .wait, .expect, .forbid, .once, .guidance: []
+        case .title, .source, .cluster, .tolerate, .say, .display, .move, .sleep, .wait, .expect, .forbid, .once,
+            .guidance:
+            []
         }
     }
 
-    fileprivate var isSlide: Bool {
+    var isSlide: Bool {
         switch self {
         case .say, .ask: true
         default: false
@@ -242,7 +247,7 @@ extension Statement.Kind {
     /// Whether the line can run before the nodes start.
     package var isPrologue: Bool {
         switch self {
-        case .title, .source, .cluster, .boot, .tolerate, .say, .display, .when, .forbid, .once, .guidance: true
+        case .title, .source, .cluster, .boot, .tolerate, .say, .display, .move, .when, .forbid, .once, .guidance: true
         case .ask(let question): question.commands.isEmpty
         case .command(let command): command.has(.preparesNodes)
         case .sleep, .wait, .expect, .shorthand: false
@@ -298,6 +303,7 @@ extension LineParser {
         case .cluster: try .cluster(count("a cluster's size", in: 1...9))
         case .say: try .say(text("a sentence"))
         case .display: try .display(lens())
+        case .move: try .move(choice("key"))
         case .ask: try .ask(question())
         case .elect: try .ask(election())
         case .choose: try .ask(choiceOfCommands())
@@ -332,6 +338,7 @@ extension Statement.Kind: CustomStringConvertible {
         case .cluster(let count): "cluster \(count)"
         case .say(let text): "say \(Statement.quoted(text))"
         case .display(let lens): "display \(lens?.description ?? "picture")"
+        case .move(let key): "move \(key.rawValue)"
         case .ask(let question): question.description
         case .command(let command): command.description
         case .shorthand(let shorthand): shorthand.description

@@ -17,7 +17,7 @@ extension Screen {
             JSON(fields: [
                 "name": JSON(part.name), "title": JSON(part.title), "isFinished": JSON(plan.isFinished(part)),
                 "chapter": JSON(part.chapter), "kind": JSON(part.kind.rawValue),
-                "remark": remarks[part.name].map { JSON($0) },
+                "remark": remarks[part.name].map { JSON($0) }, "minutes": JSON(part.minutes ?? 0),
             ])
         }
         let questions = listedQuestions.map { questions, chosen in

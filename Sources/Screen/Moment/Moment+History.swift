@@ -45,11 +45,19 @@ extension Moment {
         return ShownHistory(lines, later: later, names: run.spokenNames, staleReads: run.staleReads.map { $0.call })
     }
 
-    /// Removes the lines from the setup of a typed board or a resumed cluster. In a lesson, it also removes the lines
-    /// on whether a write survived, because the lesson may ask that question.
+    /// Removes the lines from the setup of a typed board or a resumed cluster, and those on a lesson's staging. In a
+    /// lesson, it also removes the lines on whether a write survived, because the lesson may ask that question.
     private func visible(_ lines: [History.Line]) -> [History.Line] {
         let (first, isStaged) = (max(run.prologueEnd, run.chronicle.resumeEnd), isStaged)
-        guard first > 0 || isStaged else { return lines }
-        return lines.filter { $0.index >= first && !(isStaged && $0.news.isFate) }
+        guard first > 0 || isStaged || run.scriptedEnd > 0 else { return lines }
+        return lines.filter { line in
+            line.index >= first && !isStaging(line) && !(isStaged && line.news.isFate)
+        }
+    }
+
+    private func isStaging(_ line: History.Line) -> Bool {
+        guard line.index >= run.scriptedEnd else { return line.news.isStaging }
+        guard case .fault(.timers(_, areHeld: false)) = line.news else { return false }
+        return run.scriptedEnd > 0 && !run.hasFreedTimers
     }
 }

@@ -133,6 +133,8 @@ package final class Moment: Sendable {
         context.keepsVotes = activity.isScript || activity.isTask
         context.keepsSecrets = keepsSecrets
         context.hidesComparisons = presentation?.isTest == true
+        context.hidesHolds = run.isUnderScript && presentation?.isAboutHolds == false
+        context.ownNode = presentation?.ownNode
         context.findings = run.shownAudit.findings.filter(isShown)
         context.staleReads = run.staleReads.map { $0.call }
         context.removalsSince = isStaged ? presentation?.indexOfChanges : nil

@@ -47,6 +47,11 @@ package struct Painter {
             stores: layout.hasLogsInRows ? stores : nil, on: &canvas)
         guard layout.enlarged == nil, let logs = layout.inside(.logs) else { return }
         if !layout.isFramed { canvas.drawRule(titled: Pane.logs.title, above: logs) }
+        guard !layout.needs.hasEmptyLogs else {
+            let indent = layout.isFramed ? 0 : Pane.logs.title.width + 2
+            canvas.write(" all empty ", row: logs.row, column: logs.column + indent, style: .faint)
+            return
+        }
         let held = picture.heldLogs?.logs
         LogTablePainter(
             picture.logs, picture.cards, in: logs, rowHeight: layout.logHeight, options, held: held,

@@ -8,6 +8,8 @@ extension Picture {
         package let id: NodeID
         /// The user's name for the node.
         package let name: String?
+        /// True if the student plays this node's part.
+        package let isOwn: Bool
         package let role: Role
         /// `nil` if the node has no term, or if its term is unknown.
         package let term: Term?
@@ -95,7 +97,8 @@ extension ClusterView {
         let latest = latestLedTerm
         let hasTerm = !node.isWiped && !node.isUnseen && !node.isStarting
         return Picture.Card(
-            id: node.id, name: context.names[node.id], role: role, term: hasTerm ? node.term : nil,
+            id: node.id, name: context.names[node.id], isOwn: node.id == context.ownNode, role: role,
+            term: hasTerm ? node.term : nil,
             timer: timer(of: node, role),
             timerLength: (role == .leader ? node.lease?.length : node.timer?.timeout) ?? .zero,
             condition: condition(of: node, role), fact: fact(of: node, role),
@@ -142,7 +145,7 @@ extension ClusterView {
 
     private func condition(of node: NodeState, _ role: Picture.Role) -> Picture.Fact? {
         guard role == .follower || role == .candidate else { return nil }
-        if node.isTimerHeld { return .timerHeld }
+        if node.isTimerHeld { return context.hidesHolds ? nil : .timerHeld }
         return state.shows(.timers) ? nil : .timerUnknown
     }
 

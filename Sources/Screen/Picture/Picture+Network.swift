@@ -68,6 +68,7 @@ extension ClusterView {
     private func passage(from: NodeID, to: NodeID) -> Picture.Passage {
         let link = state.link(from: from, to: to)
         // A partition replaces all earlier cuts.
-        return link.isCut && context.plannedSide == nil ? .cut : link.isHeld ? .held : .open
+        if link.isCut, context.plannedSide == nil { return .cut }
+        return link.isHeld && !context.hidesHolds ? .held : .open
     }
 }

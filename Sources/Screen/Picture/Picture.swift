@@ -37,6 +37,10 @@ package struct Picture: Sendable {
         package var keepsSecrets = false
         /// True if the student is to compare the logs, so the picture must not mark where they differ.
         package var hidesComparisons: Bool = false
+        /// True if a lesson has held timers and links to stage its scene. They are no part of its story.
+        package var hidesHolds: Bool = false
+        /// The node whose part the student plays.
+        package var ownNode: NodeID?
         /// The broken properties so far.
         package var findings: [Finding] = []
         /// The numbers of the latest reads that have returned old values.

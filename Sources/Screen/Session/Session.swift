@@ -347,7 +347,7 @@ package final class Session: @MainActor EffectRunner {
             guard options.guest == nil, replacement.isForStudent, let lesson = Lesson(named: name) else {
                 return try Lesson.read(name, on: options.guest)
             }
-            return try Script(parsing: lesson.textForStudent, nodes: nil)
+            return try lesson.scriptForStudent()
         }
     }
 

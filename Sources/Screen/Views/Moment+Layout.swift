@@ -2,6 +2,7 @@ import Canvas
 import Moment
 import Painter
 import Picture
+import RaftCore
 import RaftEvents
 import Script
 
@@ -47,6 +48,7 @@ extension Moment {
         needs.hasTable = display.showsDetails && !needsRing
         needs.hasClients = run.viewport.showsClients
         needs.prefersLogs = isPast && !isStaged
+        needs.hasEmptyLogs = isStaged && !needs.hasClients && clusterState.nodes.allSatisfy { $0.log.last == .zero }
         needs.walls = max(0, clusterState.groups(cuttingOff: plannedSide).count - 1)
         // A lesson's sentence, or a task's result, comes first where there is room for only one.
         needs.headline = hasLessonText || activity.task?.isSolved == true ? .ifRoom : .needed

@@ -43,7 +43,7 @@ extension JSON {
             case .outsider, .starting, .removed, .unknown: "absent"
             }
         self.init(fields: [
-            "name": JSON(card.id), "alias": card.name.map { JSON($0) }, "look": JSON(look),
+            "name": JSON(card.id), "alias": (card.isOwn ? "you" : card.name).map { JSON($0) }, "look": JSON(look),
             "role": JSON(strings: card.role.words),
             "term": card.term.map { JSON("\($0)") }, "ink": JSON(inkOf: card.term ?? .zero),
             "fact": card.fact.map { _ in JSON(strings: card.factWords) },

@@ -27,7 +27,7 @@ struct Renaming {
         case .shorthand(.heal(let node)): .shorthand(.heal(self(node)))
         case .display(.view(let node)): .display(.view(self.node(node)))
         case .display(.checks(let node?)): .display(.checks(self.node(node)))
-        case .source, .cluster, .display, .boot, .tolerate, .forbid, .ask, .sleep, .shorthand: kind
+        case .source, .cluster, .display, .move, .boot, .tolerate, .forbid, .ask, .sleep, .shorthand: kind
         }
     }
 

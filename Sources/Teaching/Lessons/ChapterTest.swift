@@ -1,13 +1,16 @@
 import Script
 
-/// The test with which a chapter of the course ends.
+/// A test on one subject of the course.
 ///
-/// Its script has a comment `# review ITEM: TOPIC` before each question. It names the item that teaches the answer.
+/// Its script has a comment `# review ITEM [STEP]: TOPIC` before each question. It names the item that teaches the
+/// answer, and in a lesson the step.
 package struct ChapterTest: Sendable {
     /// The subject of a question.
     package struct Topic: Sendable {
         package let words: String
         package let item: Course.Item
+        /// `nil` in a story, which is watched whole.
+        package let step: Int?
     }
 
     /// The name of its lesson.
@@ -32,8 +35,12 @@ package struct ChapterTest: Sendable {
         topics = Lesson.text(ofFile: "\(name).raft").split(separator: "\n").compactMap { line in
             guard line.hasPrefix(mark) else { return nil }
             let parts = line.dropFirst(mark.count).split(separator: ":", maxSplits: 1)
-            guard parts.count == 2, let item = Course.item(named: String(parts[0])) else { return nil }
-            return Topic(words: String(parts[1].dropFirst()), item: item)
+            let place = parts.first?.split(separator: " ") ?? []
+            guard parts.count == 2, let item = place.first.flatMap({ Course.item(named: String($0)) }) else {
+                return nil
+            }
+            return Topic(
+                words: String(parts[1].dropFirst()), item: item, step: place.dropFirst().first.flatMap { Int($0) })
         }
     }
 }

@@ -29,69 +29,73 @@ package enum Course {
     private struct Chapter {
         let title: String
         let contents: [(kind: Kind, name: String)]
-        /// The lesson with which the chapter ends.
-        let test: String
 
-        var items: [Item] {
-            (contents + [(kind: .lesson, name: test)]).map { Item(kind: $0.kind, shortName: $0.name, chapter: title) }
-        }
+        var items: [Item] { contents.map { Item(kind: $0.kind, shortName: $0.name, chapter: title) } }
     }
 
-    /// An exercise follows the lesson that prepares it. A story with the same events comes much later, as a review.
-    private static let chapters = [
+    /// The shortest way through elections, replication, safety and clients. An exercise follows the lesson that prepares it.
+    package static let core: [Item] = Chapter(
+        title: "Core",
+        contents: [
+            (.lesson, "copies"), (.lesson, "basics"), (.exercise, "new-leader"), (.lesson, "election"),
+            (.exercise, "vote-twice"), (.lesson, "leader-crash"), (.lesson, "commit"), (.lesson, "minority"),
+            (.exercise, "overwrite"), (.lesson, "who-may-lead"), (.exercise, "old-log-wins"), (.lesson, "figure-7"),
+            (.lesson, "figure-8"), (.lesson, "test-safety"), (.lesson, "exactly-once"),
+        ]
+    ).items
+
+    /// A story with the same events as an exercise comes much later, as a review.
+    private static let furtherReading = [
         Chapter(
-            title: "Elections",
+            title: "Elections (further reading)",
             contents: [
-                (.lesson, "copies"), (.lesson, "basics"), (.exercise, "new-leader"), (.lesson, "election"),
-                (.exercise, "vote-twice"), (.task, "first-write"), (.lesson, "leader-crash"), (.task, "two-down"),
-                (.lesson, "split-vote"), (.exercise, "no-winner"), (.story, "stepDownOnLaterTerm"),
-                (.task, "two-leaders"), (.exercise, "half-enough"),
-            ], test: "test-elections"),
+                (.task, "first-write"), (.task, "two-down"), (.lesson, "split-vote"), (.exercise, "no-winner"),
+                (.story, "stepDownOnLaterTerm"), (.task, "two-leaders"), (.exercise, "half-enough"),
+                (.lesson, "test-elections"),
+            ]),
         Chapter(
-            title: "Replication",
+            title: "Replication (further reading)",
             contents: [
-                (.lesson, "commit"), (.exercise, "lone-commit"), (.lesson, "availability"), (.lesson, "minority"),
-                (.exercise, "overwrite"),
-                (.story, "refuseEarlierTerm"), (.lesson, "figure-7"), (.story, "logMatching"),
-                (.story, "truncateWholeTail"), (.story, "truncateOnlyOnConflict"), (.story, "commitOnlyProven"),
-                (.task, "lost-entry"), (.lesson, "snapshot"), (.story, "keepMatchingSuffix"),
-            ], test: "test-replication"),
+                (.exercise, "lone-commit"), (.lesson, "availability"), (.story, "refuseEarlierTerm"),
+                (.story, "logMatching"), (.story, "truncateWholeTail"), (.story, "truncateOnlyOnConflict"),
+                (.story, "commitOnlyProven"), (.task, "lost-entry"), (.lesson, "snapshot"),
+                (.story, "keepMatchingSuffix"), (.lesson, "test-replication"),
+            ]),
         Chapter(
-            title: "Safety",
+            title: "Safety (further reading)",
             contents: [
-                (.lesson, "who-may-lead"), (.exercise, "old-log-wins"), (.task, "longer-log"), (.task, "last-copy"),
-                (.lesson, "figure-8"), (.exercise, "rival-logs"), (.exercise, "count-copies"),
+                (.task, "longer-log"), (.task, "last-copy"), (.exercise, "rival-logs"), (.exercise, "count-copies"),
                 (.lesson, "vote-on-disk"), (.story, "persistBeforeReply"), (.task, "figure-8c"), (.lesson, "break-it"),
                 (.story, "majorityElects"), (.story, "majorityCommits"), (.story, "voteOncePerTerm"),
                 (.story, "electionRestriction"), (.story, "commitOnlyOwnTerm"),
-            ], test: "test-safety"),
+            ]),
         Chapter(
-            title: "Clients",
+            title: "Clients (further reading)",
             contents: [
-                (.lesson, "split-brain"), (.task, "no-answer"), (.lesson, "exactly-once"), (.exercise, "add-twice"),
+                (.lesson, "split-brain"), (.task, "no-answer"), (.exercise, "add-twice"),
                 (.story, "snapshotHoldsSessions"), (.lesson, "stale-read"), (.exercise, "blind-read"),
                 (.story, "readIndexNeedsOwnTermCommit"), (.lesson, "leases"), (.lesson, "false-acknowledgement"),
                 (.lesson, "zombie-leader"), (.story, "exactlyOnce"), (.story, "leaseExpires"), (.task, "old-answer"),
-                (.story, "answerByIndexAndTerm"), (.story, "readIndexNeedsMajority"),
-            ], test: "test-clients"),
+                (.story, "answerByIndexAndTerm"), (.story, "readIndexNeedsMajority"), (.lesson, "test-clients"),
+            ]),
         Chapter(
-            title: "Members and outages",
+            title: "Members and outages (further reading)",
             contents: [
                 (.lesson, "membership"), (.story, "oneChangeAtATime"), (.story, "jointNeedsBothMajorities"),
                 (.story, "configurationAfterOwnCommit"), (.story, "rememberIdentity"), (.lesson, "timing"),
                 (.lesson, "disruptive-rejoin"), (.lesson, "deaf-leader"), (.lesson, "cloudflare"), (.lesson, "nats"),
-                (.exercise, "lost-disk"), (.lesson, "phones"),
-            ], test: "test-members"),
+                (.exercise, "lost-disk"), (.lesson, "phones"), (.lesson, "test-members"),
+            ]),
     ]
 
     /// The lessons that assume nothing.
     package static let firstLessons: [String] = ["copies", "basics"]
 
-    /// The names of the chapters' tests.
-    package static let tests: [String] = chapters.map { $0.test }
+    /// The names of the tests.
+    package static let tests: [String] = items.map { $0.name }.filter { $0.hasPrefix("test-") }
 
     /// All items in their order.
-    package static let items: [Item] = chapters.flatMap { $0.items }
+    package static let items: [Item] = core + furtherReading.flatMap { $0.items }
 
     /// The title of each item by its short name, from the first line of its script.
     private static let titles: [String: String] = items.reduce(into: [:]) { titles, item in

@@ -12,6 +12,9 @@ package struct Lesson: BuiltInScript {
     /// The step at which it is presented first. The steps before it only prepare the cluster.
     package private(set) var firstStep = 1
 
+    /// The beginnings of the lines that ask a question.
+    static let questionMarks = ["ask ", "elect ", "choose "]
+
     init(_ name: String, file: String) {
         self.name = name
         text = Lesson.text(ofFile: file)
@@ -29,7 +32,7 @@ package struct Lesson: BuiltInScript {
         for line in Lesson.text(ofFile: "\(lesson).raft").split(separator: "\n").dropFirst() {
             guard count < steps.upperBound else { break }
             lines.append(line)
-            if ["say ", "ask ", "elect ", "choose "].contains(where: line.hasPrefix) { count += 1 }
+            if (["say "] + Lesson.questionMarks).contains(where: line.hasPrefix) { count += 1 }
         }
         text = lines.joined(separator: "\n") + "\n"
     }
@@ -69,6 +72,8 @@ package struct Lesson: BuiltInScript {
         }
         return lines.joined(separator: "\n")
     }
+
+    package func scriptForStudent() throws(ScriptError) -> Script { try Script(parsing: textForStudent, nodes: nil) }
 
     /// The lesson `phones` for nodes that are phones.
     package static let onPhones = Lesson("phones", file: "phones.seats.raft")

@@ -14,7 +14,7 @@ extension Player {
     mutating func begin(_ statement: Statement, on cluster: any Cluster) -> Outcome? {
         switch statement.kind {
         case .title, .source, .cluster: lines.append("\(statement.kind)")
-        case .display: break
+        case .display, .move: break
         case .say(let sentence):
             lines.append("» \(sentence)")
             if keepsScenes { scenes.append(clusterState) }

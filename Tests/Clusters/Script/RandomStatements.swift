@@ -223,6 +223,7 @@ extension Generator {
         case .goal: .guidance(.goal(text(), log: pick([nil, [], [Term(1), Term(3)]])))
         case .solved: .guidance(.solved(text()))
         case .begin: .guidance(.begin(.command(command(pick(CommandName.allCases)))))
+        case .move: .move(pick(Move.Key.allCases))
         case .display: .display(pick([nil, .time, .view(node()), .checks(nil), .checks(node())]))
         }
     }

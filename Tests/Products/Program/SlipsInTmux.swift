@@ -22,8 +22,8 @@ struct SlipsInTmux {
         try tmux.shell(
             "mkdir -p ~/state/raft-tui; printf '\\377\\0x\\nbasics ' > ~/state/raft-tui/progress; \(Program.path)",
             until: "leader n")
-        try tmux.type("s", until: "1 of 14 finished")
-        try tmux.press("Tab", "Up", "Up", "Up", "Up", "Up", "Up", "Up", "Enter", until: "kill n4 and n5")
+        try tmux.type("s", until: "1 of 15 finished")
+        try tmux.press("Tab", "Down", "Enter", until: "kill n4 and n5")
         try tmux.press("Enter", until: "of 4 goals")
         try tmux.type(":timeout 1\n:kill 4 5\n=", until: "SOLVED")
         try tmux.type(":save ~/mine.raft\n", until: "Saved to")
@@ -31,7 +31,7 @@ struct SlipsInTmux {
         try Program.run(["grade", "two-down", tmux.homePath + "/mine.raft"])
         try tmux.shell("clear; \(Program.path) --resume", until: "Task: A commit")
         try tmux.press("Enter", until: "SOLVED")
-        try tmux.press("s", "Home", until: "2 of 14 finished")
+        try tmux.press("s", "Home", until: "1 of 8 finished")
     }
 
     @Test("a task opens from the shell, and Ctrl-C ends it between two keys")
@@ -195,7 +195,7 @@ struct SlipsInTmux {
         try tmux.wait { screen in
             ["✓ A write through a later leader", "✓ The moment of commit"].allSatisfy(screen.contains)
         }
-        try tmux.press("Tab", "Up", "Up", "Up", "Up", "Up", "Up", "Up", "Enter", until: "kill n4 and n5")
+        try tmux.press("Tab", "Down", "Enter", until: "kill n4 and n5")
         try tmux.press("Enter", until: "n5 down")
         try tmux.type(":kill 4\n=", until: "SOLVED")
     }
@@ -221,7 +221,8 @@ struct SlipsInTmux {
     func releasedTests() throws {
         let state = Released.ninth.directory + "/state"
         try tmux.shell("mkdir ~/state; cp -R '\(state)' ~/state/raft-tui; \(Program.path) course")
-        try tmux.wait(for: "Replication  7 of")
+        try tmux.wait(for: "✓ Test on safety")
+        try tmux.press("Tab", "Tab", until: "Replication (further reading)  7 of")
     }
 
     @Test("tests that were taken in a released version keep their scores, their reviews and their open question")
@@ -229,9 +230,9 @@ struct SlipsInTmux {
         let state = Released.tenth.directory + "/state"
         try tmux.shell("mkdir ~/state; cp -R '\(state)' ~/state/raft-tui; \(Program.path) course")
         // The first attempt at this test has six right answers, the second has four, and the third is unfinished.
-        let marks = ["✓ Test on elections", "(best: 6 of 7, at question 3)", "comes to be (review)"]
-        try tmux.wait { screen in marks.allSatisfy(screen.contains) }
-        try tmux.press("Tab", "Tab", "Tab", "Tab", until: "Test on clients (best: 5 of 7)")
+        try tmux.wait(for: "comes to be (review)")
+        try tmux.press("Tab", "Tab", until: "✓ Test on elections (best: 6 of 7, at question 3)")
+        try tmux.press("Tab", "Tab", "Tab", until: "Test on clients (best: 5 of 7)")
         #expect(try !tmux.screen.contains("✓ Test on clients"))
         try tmux.press("Escape", until: "q quit")
         try tmux.type(":lesson test-elections\n", until: "Test on elections, question 3")

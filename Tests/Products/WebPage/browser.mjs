@@ -114,7 +114,7 @@ await on(laptop, '', 'a mouse alone begins, writes, kills, revives, partitions, 
 
 await on(laptop, '', 'Learn Raft leads through a lesson by clicks, and the browser keeps the progress', async tab => {
   await tab.tapButton('Learn Raft')
-  await tab.sees(/1\/14 Elections[^]*rely on Raft/)
+  await tab.sees(/1\/15 Core[^]*rely on Raft/)
   assert.doesNotMatch(await tab.evaluate('document.querySelector("main").innerText'), /term|log|follower|heartbeat|commit/)
   for (let step = { text: '' }; !step.text.startsWith('The end.');) {
     const before = JSON.stringify(step)
@@ -128,9 +128,9 @@ await on(laptop, '', 'Learn Raft leads through a lesson by clicks, and the brows
   await tab.call('Page.navigate', { url: pageAddress })
   await tab.until('!window.isOld')
   await tab.tapButton('Learn Raft')
-  await tab.sees(/1 of 14 finished/)
+  await tab.sees(/1 of 15 finished/)
   await tab.tapButton('Start')
-  await tab.sees(/2\/14 Elections/)
+  await tab.sees(/2\/15 Core/)
   await tab.evaluate('localStorage.clear()')
 })
 

@@ -38,7 +38,7 @@ await served('the first second has the title, the two ways and the progress, and
     slowAnswer.write(page.subarray(firstSecond, page.length / 2))
     await tab.until("document.querySelectorAll('#progress i').length > 20")
     slowAnswer.end(page.subarray(page.length / 2))
-    await tab.sees(/1\/14 Elections/)
+    await tab.sees(/1\/15 Core/)
   })
 
 const withPolicy = policy => response => response.setHeader('content-security-policy', policy).end(page)
@@ -68,7 +68,7 @@ await served('in the frame that link prints, a lesson leaves the history alone, 
     await tab.evaluate(inner("document.getElementById('showLessons').click()"))
     await tab.until(inner("document.querySelector('#lessons button')?.offsetWidth"))
     await tab.evaluate(inner("document.querySelector('#lessons button').click()"))
-    await tab.until(inner("document.body.innerText.includes('1/14 Elections')"))
+    await tab.until(inner("document.body.innerText.includes('1/15 Core')"))
     assert.deepEqual(await tab.evaluate('[history.length, frames[0].location.hash]'), [entries, '#v1&lesson=commit'])
     await tab.touch(...[400, 350, 300, 250, 200].map(y => ({ x: 200, y })))
     await tab.until('scrollY > 0')

@@ -84,7 +84,7 @@ struct LectureTests {
                 emit(.question(question, isAnswered: true), &stage)
                 for number in 1...question.choices.count {
                     #expect(
-                        stage.screen.contains(" \(number) \(question.choices[number - 1].prefix(20))"), "\(question)")
+                        stage.screen.contains(" \(number)  \(question.choices[number - 1].prefix(20))"), "\(question)")
                 }
             }
         }
@@ -109,13 +109,13 @@ struct LectureTests {
         emit(.question(Self.question, isAnswered: false), &stage)
         #expect(!stage.screen.contains("n2 ✓"))
         stage.type("3")
-        #expect(stage.screen.contains("›3 nobody"))
+        #expect(stage.screen.contains("› 3  nobody"))
         stage.type("1")
-        #expect(stage.screen.contains("›1 n1"))
-        #expect(!stage.screen.contains("›3"))
+        #expect(stage.screen.contains("› 1  n1"))
+        #expect(!stage.screen.contains("› 3"))
         emit(.question(Self.question, isAnswered: true), &stage)
-        #expect(stage.screen.contains("2 n2 ✓"))
-        #expect(stage.screen.contains("›1 n1"), "the guess stays")
+        #expect(stage.screen.contains("2  n2 ✓"))
+        #expect(stage.screen.contains("› 1  n1"), "the guess stays")
         #expect(stage.model.run.presentation?.step == 2)
         stage.type("3")
         #expect(stage.model.run.viewport.selected == NodeID(3), "digits select nodes again")
@@ -320,9 +320,10 @@ struct LectureTests {
         #expect(stage.model.run.presentation == nil)
     }
 
-    @Test("a digit during a question selects the node, too, so that x kills the node that was meant")
+    @Test("in a lecture, a digit during a question selects the node, too, so that x kills the node that was meant")
     func selects() {
         var stage = stage()
+        stage.update(.planned(LecturePlan([LecturePlan.Part(name: "test", title: "A test")])))
         emit(.question(Self.question, isAnswered: false), &stage)
         #expect(stage.type("3x").contains(.perform(.nodes(.kill, [.node(NodeID(3))]))))
         #expect(stage.model.run.presentation?.guess == 3)

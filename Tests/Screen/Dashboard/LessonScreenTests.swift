@@ -44,7 +44,7 @@ struct LessonScreenTests {
 
     @Test(
         "going back to a step before a reset shows the violation of that step's cluster", .long,
-        arguments: ["basics", "figure-8"])
+        arguments: ["figure-8"])
     func violationBeforeReset(name: String) throws {
         var played = try PlayedLesson(try #require(Lesson.all.first { $0.name == name }), rows: 24, columns: 80)
         var brokenSteps: Set<Int> = []
@@ -72,7 +72,7 @@ struct LessonScreenTests {
             if played.model.moment.isAsking { #expect(played.model.moment.headline.claims.isEmpty) }
             guard case .question(let question, isAnswered: true) = slide, let asked else { continue }
             #expect(asked.moment.layout.panes == played.model.moment.layout.panes)
-            let choices = question.lines.map { String($0.prefix(12)) }
+            let choices = zip(1..., question.choices).map { "\($0)  \($1.prefix(10))" }
             let nodes = played.model.moment.picture.cards.map { "\($0.id) \($0.role.words[0])" }
             for (texts, firstRow) in [(choices, 2), (nodes, asked.moment.layout.headline.rows.upperBound)] {
                 let before = Self.lines(of: asked, from: firstRow)

@@ -60,7 +60,7 @@ enum View: String, CaseIterable {
         case .prompt: [":kill", "leader"]
         case .help: ["Write the next value", "Esc close"]
         case .sentence, .pictureSentence: ["their votes."]
-        case .question, .pictureQuestion: ["1 n1", "2 n1 or n2", "3 each of them"]
+        case .question, .pictureQuestion: ["1  n1", "2  n1 or n2", "3  each of them"]
         case .lessons: [Lesson.all[0].name]
         case .node: ["currentTerm", "votedFor", "commitIndex"]
         case .messages: ["#18", "#21"]

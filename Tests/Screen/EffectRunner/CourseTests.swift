@@ -46,7 +46,7 @@ struct CourseTests {
                 ])))
         session.type("s")
         #expect(session.model.screen.chosenLine?.hasPrefix("leader-crash") == true)
-        #expect(session.screen.contains("Elections  7 of 14 finished"))
+        #expect(session.screen.contains("Core  5 of 15 finished, 88 minutes"))
     }
 
     @Test("a lesson ends with its score, and with the next item", .long)

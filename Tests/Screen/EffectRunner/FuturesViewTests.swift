@@ -72,6 +72,8 @@ struct FuturesViewTests {
         try session.begin(Start(Subject(named: "figure-8"), step: 10))
         session.awaitStep()
         #expect(session.screen.contains("t2 open"), "\(session.screen)")
+        // Without a chosen entry, Enter would continue the lesson.
+        for key in [Key.tab, .backTab] { session.press(key) }
         _ = try watch("\n")
         #expect(session.presentation?.name == "figure-8" && session.presentation?.step == 10)
         session.press(.pageDown, andWait: 0.5)

@@ -48,6 +48,8 @@ struct RecipeTests {
         case .course: return Scene(prepare: keys("", after: "hint")) { $0.screen.contains("The course") }
         case .nextLesson:
             return Scene(prepare: keys("qq", after: "set a 1", "lesson basics")) { $0.presentation != nil }
+        case .restoredStep:
+            return Scene(prepare: keys(" ", after: "lesson basics")) { $0.presentation?.isOffCourse == false }
         case .taskHint:
             return Scene(prepare: keys("\nn", after: "lesson task two-down")) { $0.model.moment.latestHint != nil }
         case .checks:
@@ -134,6 +136,8 @@ struct RecipeTests {
 extension SimulatedSession {
     /// Waits for a notice with a recipe for the goal.
     fileprivate func awaitRecipe(for goal: Recipe.Goal) -> Recipe? {
+        // A lesson has this hint in its own text.
+        if goal == .restoredStep { return model.moment.wayBackToStep.map { _ in model.moment.recipe(for: goal) } }
         wait(atMost: 120) { model.run.notice.recipes.contains { $0.goal == goal } }
         return model.run.notice.recipes.first { $0.goal == goal }
     }

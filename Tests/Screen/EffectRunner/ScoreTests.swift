@@ -21,9 +21,8 @@ struct ScoreTests {
         #expect(!session.progress.contains("test-clients"))
         let later = SimulatedSession(progress: session.progress)
         later.type("s")
-        for _ in 1...3 { later.press(.tab) }
         #expect(later.model.screen.frame.contains(/Exactly once.* \(review\)/), "\(later.screen)")
-        later.press(.tab)
+        for _ in 1...5 { later.press(.tab) }
         #expect(later.model.screen.frame.contains("  Test on clients (best: 0 of 7)"), "\(later.screen)")
     }
 
@@ -38,6 +37,14 @@ struct ScoreTests {
             session.press(.pageDown)
             #expect(session.model.moment.courseItem == item)
         }
+    }
+
+    @Test("a review opens at the step that teaches the missed rule", .long)
+    func reviewedStep() {
+        session.takeTest("test-safety") { number, right in number == 4 || number == 6 ? nil : right }
+        session.press(.enter)
+        session.awaitStep()
+        #expect(session.presentation?.name == "figure-8" && session.presentation?.step == 5)
     }
 
     @Test("a passed test gets its tick, and a worse attempt changes neither the tick nor the best score", .long)
@@ -57,7 +64,7 @@ struct ScoreTests {
         let later = SimulatedSession(progress: session.progress)
         later.open("test-clients", at: 3)
         later.type("3")
-        #expect(later.screen.contains("only your first try counts") && later.screen.contains("›1 at once"))
+        #expect(later.screen.contains("only your first try counts") && later.screen.contains("› 1  at once"))
         later.playToEnd { _, right in right }
         #expect(later.screen.contains("You answered 6 of 7 questions right. "), "\(later.screen)")
     }
@@ -78,9 +85,9 @@ struct ScoreTests {
     func skipping() {
         session.open("test-clients", at: 3)
         session.type("n", every: 1)
-        #expect(session.model.moment.isAsking && session.progress.isEmpty)
+        #expect(session.model.moment.isAsking && session.progress == ["visit 1 test-clients step 3"])
         session.type("n", every: 1)
-        #expect(session.progress == ["test-clients attempt 1 question 1 skipped"])
+        #expect(session.progress.contains("test-clients attempt 1 question 1 skipped"))
     }
 
     @Test("the smallest window shows all choices of each question", .long, arguments: Course.tests)
@@ -88,7 +95,9 @@ struct ScoreTests {
         session.send(.resized(Size(rows: 12, columns: 40)))
         session.takeTest(name) { _, right in
             if case .question(let question, _)? = session.presentation?.slide {
-                for line in question.lines { #expect(session.screen.contains(line.prefix(20)), "\(session.screen)") }
+                for (digit, choice) in zip(1..., question.choices) {
+                    #expect(session.screen.contains("\(digit)  \(choice.prefix(18))"), "\(session.screen)")
+                }
             }
             return right
         }
@@ -101,9 +110,9 @@ struct ScoreTests {
             session.awaitStep()
             session.type(keys)
         }
-        #expect(session.screen.contains("›1 at once: x doesn't exist ✗") && !session.screen.contains("›3"))
+        #expect(session.screen.contains("› 1  at once: x doesn't exist ✗") && !session.screen.contains("› 3"))
         session.type("nn")
-        #expect(session.screen.contains("›3 It waits for a retry."), "\(session.screen)")
+        #expect(session.screen.contains("› 3  It waits for a retry."), "\(session.screen)")
     }
 
     @Test("in a test, a digit selects no node, even if it isn't a choice")
@@ -132,7 +141,8 @@ struct ScoreTests {
     func lesson() {
         session.replaceCluster(by: .lesson("exactly-once", step: 6))
         session.playToEnd { _, right in right }
-        #expect(session.screen.contains("You answered 1 of 1 question right.") && session.progress == ["exactly-once"])
+        #expect(session.screen.contains("You answered 2 of 2 questions right."))
+        #expect(session.progress.filter { !$0.hasPrefix("visit ") } == ["exactly-once"])
     }
 
     @Test(

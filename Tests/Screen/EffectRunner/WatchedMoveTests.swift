@@ -72,6 +72,6 @@ struct WatchedMoveTests {
         session.type("nn", every: 0.5)
         #expect(session.screen.contains("the same moves break nothing") && session.present.leaders.count == 1)
         session.type("n")
-        #expect(session.model.moment.courseItem == "task first-write")
+        #expect(session.model.moment.courseItem == "leader-crash")
     }
 }

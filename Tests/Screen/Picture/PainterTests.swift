@@ -83,7 +83,8 @@ struct PainterTests {
     func roles(isASCII: Bool) {
         let looks = Picture.Role.allCases.map { role in
             let card = Picture.Card(
-                id: NodeID(1), name: nil, role: role, term: Term(1), timer: nil, condition: nil, fact: nil,
+                id: NodeID(1), name: nil, isOwn: false, role: role, term: Term(1), timer: nil, condition: nil,
+                fact: nil,
                 missedTerm: nil)
             var canvas = Canvas(Size(rows: TilePainter.rows, columns: 24))
             TilePainter(card, isSelected: false, isASCII: isASCII)

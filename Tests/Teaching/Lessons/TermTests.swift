@@ -31,7 +31,7 @@ struct TermTests {
         "State Machine Safety": "never apply different entries",
     ]
     private static let others = [
-        "InstallSnapshot": "sent its snapshot", "state machine": "apply the same entries", "held": "We stop",
+        "InstallSnapshot": "sent its snapshot", "state machine": "apply the same entries", "majority": "more than half",
         "no-op": "an empty entry", "lineariz": "single server", "snapshot": "a copy of its store",
         "heartbeat": "small messages", "CheckQuorum": "hears no majority", "ReadIndex": "asks a majority",
         " lease": "promise to elect no other", "configuration": "list of members",

@@ -45,7 +45,7 @@ extension Script {
         Script(
             statements.filter {
                 switch $0.kind {
-                case .title, .source, .cluster, .say, .display, .ask, .forbid, .once, .guidance: false
+                case .title, .source, .cluster, .say, .display, .move, .ask, .forbid, .once, .guidance: false
                 default: true
                 }
             })

@@ -5,7 +5,10 @@ struct OpenCourse: DashboardCommand {
     static let configuration = CommandConfiguration(
         commandName: "course",
         abstract: "Take the course, from your next unfinished item on.",
-        discussion: "In the dashboard, the key s opens the same list. raft-tui lesson NAME opens one item directly.")
+        discussion: """
+            Its core takes about 90 minutes. In the dashboard, the key s opens the same list. raft-tui lesson NAME opens \
+            one item directly.
+            """)
 
     @OptionGroup var dashboard: DashboardOptions
 

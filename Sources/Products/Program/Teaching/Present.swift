@@ -53,10 +53,10 @@ struct PresentLecture: DashboardCommand {
 struct PresentLesson: DashboardCommand {
     static let configuration = CommandConfiguration(
         commandName: "lesson",
-        abstract: "Present a lesson in the dashboard.",
+        abstract: "Take a lesson in the dashboard.",
         discussion: """
-            Page Down shows the next step, Page Up the one before. raft-tui lessons lists the lessons, and raft-tui lecture \
-            presents several.
+            Enter or Page Down shows the next step, Page Up the one before. raft-tui lessons lists the lessons, and raft-tui \
+            lecture presents them to a room.
             """)
 
     @Argument(
@@ -93,7 +93,9 @@ struct PresentLesson: DashboardCommand {
         if printsScript { return try Console.print(page: Lesson.find(name, on: dashboard.on.guest).text) }
         let script = try Lesson.read(name, on: dashboard.on.guest)
         if try paper.print(script, lesson: name) { return }
-        try dashboard.open([(name, script)], from: start.checked(for: script))
+        let isAlone = dashboard.on == .raft && !dashboard.audience && !dashboard.phones
+        let shown = isAlone ? try Lesson(named: name)?.scriptForStudent() : nil
+        try dashboard.open([(name, shown ?? script)], from: start.checked(for: script, isResumed: dashboard.isResumed))
     }
 
     private func open(_ item: Course.Item) throws {
@@ -126,11 +128,13 @@ struct PresentScript: DashboardCommand {
         let parts = try dashboard.read([file]) { ($0, try .read(Files.expanded($0), nodes: LiveCluster.defaultSize)) }
         guard let script = parts.first?.script else { return try dashboard.open([]) }
         if try paper.print(script) { return }
-        try dashboard.open([(file, script)], from: start.checked(for: script))
+        try dashboard.open([(file, script)], from: start.checked(for: script, isResumed: dashboard.isResumed))
     }
 }
 
 extension DashboardOptions {
+    fileprivate var isResumed: Bool { launch?.resumed != nil }
+
     /// Reads lessons or scripts. A resumed run does without the files that are gone, unless it has nothing else.
     fileprivate func read(_ names: [String], with part: (String) throws -> Session.Part) throws -> [Session.Part] {
         try names.compactMap { launch?.resumed?.needs(script: $0) == false ? try? part($0) : try part($0) }
@@ -142,9 +146,9 @@ struct FirstStep: ParsableArguments {
     @Option(help: "Begin at this step. The cluster is prepared for it.")
     var step = 1
 
-    /// - Throws: ``Failure`` if the script has no such step.
-    func checked(for script: Script) throws -> Int {
-        guard step == 1 || (1...max(1, script.slideCount)).contains(step) else {
+    /// - Throws: ``Failure`` if the script has no such step. A resumed run has its own, and the script may be shorter now.
+    func checked(for script: Script, isResumed: Bool = false) throws -> Int {
+        guard step == 1 || isResumed || (1...max(1, script.slideCount)).contains(step) else {
             throw Failure("there is no step \(step): this lesson has \(script.slideCount) steps")
         }
         return step

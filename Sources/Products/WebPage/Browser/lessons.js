@@ -61,15 +61,20 @@ function reportList({ title, summary, suggestions, chosen }) {
   return [make('h2', title), make('p', summary), htmlOf('div', 'report', ...items)]
 }
 
+function progressOf(items) {
+  const minutes = items.reduce((sum, item) => sum + item.minutes, 0)
+  return `${items.filter(item => item.isFinished).length} of ${items.length} finished, ${minutes} minutes in all`
+}
+
 function lessonList(lessons, chosenLesson) {
   const item = lesson => {
-    const { name, title, kind, isFinished, remark } = lesson, index = lessons.indexOf(lesson)
+    const { name, title, kind, isFinished, remark, minutes } = lesson, index = lessons.indexOf(lesson)
     return startingLesson(name, htmlOf('button', classesOf('', { chosen: index === chosenLesson, finished: isFinished }),
       htmlOf('b', '', isFinished ? '✓' : index + 1), ' ', kind === 'lesson' ? title : `${capitalized(kind)}: ${title}`,
-      remark && make('small', remark), isFinished && htmlOf('span', 'unseen', ' (finished)')))
+      make('small', `${minutes} min${remark ? `, ${remark}` : ''}`), isFinished && htmlOf('span', 'unseen', ' (finished)')))
   }
   const group = (title, own) => [
-    make('h2', title, ' ', make('small', `${own.filter(lesson => lesson.isFinished).length} of ${own.length} finished`)), make('div', ...own.map(item)),
+    make('h2', title, ' ', make('small', progressOf(own))), make('div', ...own.map(item)),
   ]
   const ask = Object.assign(make('button', make('b', '?'), ' Questions that learners ask, with short answers'), { onclick: showQuestions })
   const chapters = [...new Set(lessons.map(lesson => lesson.chapter))]

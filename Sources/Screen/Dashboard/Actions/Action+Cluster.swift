@@ -12,7 +12,12 @@ import Views
 // The actions on nodes, links and the store.
 
 extension Action {
-    static let nodes: [Action] = digits(.select, does: "Select a node.", while: { !$0.isAsking }) + faults
+    static let nodes: [Action] = selections + faults
+
+    /// At a test's answer, a digit is a late attempt to change that answer.
+    private static let selections: [Action] = digits(.select, does: "Select a node.", while: { !$0.isAsking }) {
+        if $0.run.presentation?.isAtTestQuestion != true { $0.select(NodeID($1)) }
+    }
 
     private static let faults: [Action] = [
         onNode(
@@ -67,12 +72,16 @@ extension Action {
         onNode(.pause, does: "Pause the node, or resume it.") { $0.pauseOrResume }
             .label(.nodeBar) { $0.selectedNode?.isRunning == true ? $0.pauseOrResume.rawValue : nil }
             .button(.nodeMenu) { $0.selectedNode?.isRunning == true ? $0.menuItem($0.pauseOrResume) : nil },
-        onNode(.elect, does: "Start an election at the node now.") { _ in .timeout }
-            .button(.task) { Button("elect \($0.selected)", isEnabled: $0.canCampaign) }
-            .label(.bar) { $0.isLive && $0.canCampaign ? "elect \($0.selected)" : nil }
-            .label(.help) { "Start an election at \($0.selected)" }
-            .label(.nodeBar) { $0.canCampaign ? "election" : nil }
-            .button(.nodeMenu) { $0.canCampaign ? $0.menuItem(.timeout, as: "start an election") : nil },
+        Action(.elect, needs: .faults, does: "Start an election at the node now.") {
+            if let advice = $0.moment.adviceOnDeadCandidate { return $0.reject(advice) }
+            $0.order(.nodes(.timeout, [.node($0.moment.selected)]))
+        }
+        .giving { .nodes(.timeout, [.node($0.selected)]) }
+        .button(.task) { Button("elect \($0.selected)", isEnabled: $0.canCampaign) }
+        .label(.bar) { $0.isLive && $0.canCampaign ? "elect \($0.selected)" : nil }
+        .label(.help) { "Start an election at \($0.selected)" }
+        .label(.nodeBar) { $0.canCampaign ? "election" : nil }
+        .button(.nodeMenu) { $0.canCampaign ? $0.menuItem(.timeout, as: "start an election") : nil },
         Action(.resize, shownAs: "# 1-9", does: "Start a new cluster of this many nodes.") {
             $0.resize(to: nil)
         }
@@ -189,13 +198,14 @@ extension Action {
         },
     ]
 
-    /// Returns an action for each digit. It marks the choice if a question is open, and selects the node, except at
-    /// the question of a test.
-    static func digits(_ id: ActionID, does sentence: String, while exists: @escaping Reading<Bool>) -> [Action] {
+    /// Returns an action for each digit.
+    static func digits(
+        _ id: ActionID, does sentence: String, while exists: @escaping Reading<Bool>,
+        body: @escaping @Sendable (inout Model, Int) -> Void
+    ) -> [Action] {
         (1...9).map { number in
             Action(id, "\(number)", keys: ["\(number)"], shownAs: "1-9", does: sentence, while: exists) {
-                if $0.run.presentation?.isAtTestQuestion != true { $0.select(NodeID(number)) }
-                $0.guess(number)
+                body(&$0, number)
             }
         }
     }
@@ -232,6 +242,14 @@ extension Moment {
     fileprivate var isNodeAwake: Bool { selectedNode.map { $0.isRunning && !$0.isPaused } ?? false }
     fileprivate var canCampaign: Bool {
         isNodeAwake && selectedNode?.role != .leader && selectedNode?.members?.electorate.contains(selected) != false
+    }
+
+    /// Points to a node that can start an election, if the selected one is down. Reviving it might undo a task's goal.
+    fileprivate var adviceOnDeadCandidate: String? {
+        guard activity.isTask, selectedNode?.standing == .down,
+            let other = clusterState.nodes.first(where: { $0.isRunning && !$0.isPaused && $0.role != .leader })?.id
+        else { return nil }
+        return "\(selected) is down: select another node first, such as \(other) with the key \(other.rawValue)"
     }
 
     /// A lesson revives the nodes that it has killed, and in a task, the label of `x` covers the selected node.

@@ -1,6 +1,7 @@
 import ClusterControl
 import Lessons
 import Moment
+import RaftCore
 import RaftEvents
 import Script
 
@@ -8,6 +9,19 @@ import Script
 
 extension Action {
     static let lessons: [Action] = steps + guesses + room
+
+    /// The keys that continue a student's lesson. They come before the keys of each pane and view.
+    static let ofStudent: [Action] = [enter] + moves
+
+    private static let enter = Action(
+        .next, "enter", keys: ["Enter"], while: { $0.isEnterNext }, warning: { $0.warningOfNext }
+    ) { $0.turnForward() }
+
+    private static let moves: [Action] = Move.Key.allCases.map { key in
+        Action(.makeMove, key.rawValue, keys: [key.rawValue], while: { $0.keysOfMove == [key.rawValue] }) {
+            $0.turnForward()
+        }
+    }
 
     private static let steps: [Action] = [
         opening(.lessons, does: "List the course: its lessons, exercises, stories and tasks.") {
@@ -26,14 +40,9 @@ extension Action {
         .button(.lesson) { $0.wayOn == .questions ? Button("more questions", isPrimary: true) : nil },
         Action(
             .next,
-            does: "Go to the next step, show the answer, or begin the next lesson. Hurry a step that is playing.",
-            warning: { moment in
-                if moment.wouldSkipQuestion {
-                    return "you haven't answered: press the same key again to skip the question"
-                }
-                guard moment.run.isUsed else { return nil }
-                return moment.continuation.map { "press the same key again for \($0.title), on a fresh cluster" }
-            }
+            does:
+                "Go to the next step, show the answer, or begin the next lesson. Hurry a step that is playing. Outside a lecture, Enter does the same.",
+            warning: { $0.warningOfNext }
         ) {
             let isAtEndOfReplay = $0.run.activity.isTrace && !$0.moment.isPast
             isAtEndOfReplay ? $0.perform(.step(1_000)) : $0.turnForward()
@@ -51,6 +60,10 @@ extension Action {
         .label(.statusLine) { $0.isFrozen && $0.presentation?.isPresenting == true ? "next" : nil }
         .label(.help) { $0.presentation?.isWorking == true ? "Hurry to the end of this step" : "Go to the next step" }
         .button(.lesson) { $0.wayOn == .step ? Button($0.effectOfNext, name: "Page Down", isPrimary: true) : nil },
+        Action(.makeMove, while: { $0.move != nil }) { $0.turnForward() }
+            .button(.bar) { moment in
+                moment.move.map { Button($0.label, name: moment.keysOfMove.joined(separator: " ")) }
+            },
         Action(
             .hint, does: "In a task: show its text, with a guiding question. Again: the keys to press.",
             while: { $0.activity.isTask }
@@ -66,8 +79,8 @@ extension Action {
         .label(.help) { $0.activity.task?.solutionLabel.map { _ in "Give up, and watch a solution" } },
         Action(.offerLessons) { $0.overlays.show(LessonList(at: $0.moment, isOffered: true)) },
         Action(.answer) { _ in }.button(.bar) { moment in
-            guard case .question(let question, isAnswered: false)? = moment.presentation?.slide, question.isPrediction,
-                moment.plan.chosen.isEmpty
+            guard case .question(let question, isAnswered: false)? = moment.presentation?.slide,
+                question.isPrediction || !question.commands.isEmpty, moment.plan.chosen.isEmpty
             else { return nil }
             return Button("answer", name: "1-\(question.choices.count)")
         },
@@ -93,8 +106,15 @@ extension Action {
     ]
 
     private static let guesses: [Action] = digits(
-        .guess, does: "Mark the answer while a question is open. Outside a test, also select that node.",
-        while: { $0.isAsking })
+        .guess, does: "Mark the answer while a question is open. In a lecture, also select that node.",
+        while: { $0.isAsking }
+    ) { model, number in
+        // A lecturer who answers a what-if with `3 x` must kill n3.
+        let node = NodeID(number)
+        let selects = !model.moment.isForStudent && model.run.clusterState[node] != nil
+        if selects { model.select(node) }
+        if !selects || number <= model.moment.openChoices { model.guess(number) }
+    }
 
     private static let room: [Action] = [
         Action(
@@ -129,6 +149,8 @@ extension Action {
                     : "press r again to take this step again, on a fresh cluster"
             }
         ) { $0.repeatStep() }
+        .label(.bar) { $0.presentation?.isOffCourse == true ? "restore" : nil }
+        .label(.lesson) { $0.presentation?.isOffCourse == true ? "restore this step" : nil }
         .label(.help, text: "Take this step again"),
         Action(
             .endLesson,
@@ -161,6 +183,17 @@ extension Moment {
     fileprivate var wouldSkipQuestion: Bool {
         guard test != nil, isAsking, !isPast, presentation?.isPreparing == false else { return false }
         return earlierAnswer == nil && markedChoice == nil
+    }
+
+    /// The number of choices of the open question.
+    fileprivate var openChoices: Int {
+        if case .question(let question, _)? = presentation?.slide { question.choices.count } else { 0 }
+    }
+
+    fileprivate var warningOfNext: Advice? {
+        if wouldSkipQuestion { return "you haven't answered: press a digit, or this key again to skip the question" }
+        guard run.isUsed else { return nil }
+        return continuation.map { "press the same key again for \($0.title), on a fresh cluster" }
     }
 
     /// The place to which `q` returns, in words.
@@ -200,9 +233,11 @@ extension Moment {
         guard let presentation, presentation.isAtLatest, !isPast else { return "next" }
         if presentation.phase.hasFailed { return "repeat the step" }
         if presentation.phase == .passed, test != nil { return "your result" }
-        if presentation.phase == .passed { return "next \(nextItem?.kind.rawValue ?? "lesson")" }
+        if presentation.phase == .passed, endsCore { return "finish" }
+        if presentation.phase == .passed { return "next \(nextItem?.noun ?? "lesson")" }
         if presentation.isWorking { return isFrozen ? "continue" : "skip ahead" }
         if wouldSkipQuestion { return "skip" }
+        if let move { return move.label }
         return isAsking && chosenCommand == nil ? "show the answer" : "next"
     }
 }

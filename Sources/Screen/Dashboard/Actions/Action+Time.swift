@@ -19,7 +19,8 @@ extension Action {
         .label(.bar) {
             if $0.isPast { return $0.playLabel }
             if $0.activity.isTask { return "wait 1 s" }
-            return $0.isFrozen ? "continue" : "freeze"
+            guard $0.isFrozen else { return "freeze" }
+            return $0.isInLesson ? "run clock" : "continue"
         }
         .label(.statusLine) { $0.isFrozen && !$0.isPast ? "continue" : nil }
         .label(.help) {

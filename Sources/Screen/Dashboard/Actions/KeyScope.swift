@@ -20,7 +20,7 @@ final class KeyScope: Sendable {
         self.frame = frame
         var byID: [ActionID: [Action]] = [:]
         var byKey: [Key: [Action]] = [:]
-        for action in own + shared + Action.global {
+        for action in Action.ofStudent + own + shared + Action.global {
             byID[action.id, default: []].append(action)
             for key in action.keys { byKey[key, default: []].append(action) }
         }

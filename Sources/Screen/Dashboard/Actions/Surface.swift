@@ -63,7 +63,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
             ]
         case .futures: [.futures, .nextEntry, .showMe, .showCommit, .editLogs, .showHistory]
         case .task: Surface.taskButtons(for: moment.activity.task)
-        case .lesson: [.quit, .endLesson, .back, .questions, .lessons, .next]
+        case .lesson: [.quit, .endLesson, .back, .repeatStep, .questions, .lessons, .next]
         case .clock: [.freeze, .slower, .faster, .earlier, .later, .now, .again]
         case .views: [.picture, .diagram, .nodeView, .checks, .futures, .details]
         case .nodeMenu:
@@ -89,7 +89,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     /// The keys of lessons, scripts, replays and the past.
     private static func usualBar(at moment: Moment) -> [ActionID] {
         let ofTypedLogs: [ActionID] = moment.presentation?.typed == nil ? [] : [.futures, .showHistory]
-        return [.answer, .next, .back, .revive] + ofTypedLogs + [
+        return [.repeatStep, .answer, .makeMove, .next, .back, .revive] + ofTypedLogs + [
             .console, .write, .kill, .partition, .heal, .traffic, .cut, .lessons, .mode, .freeze, .earlier, .later,
             .first, moment.isPast ? .leave : .now, .again, .earlierSentence, .chaos, .picture, .diagram, .slower,
             .faster, .resize, .nodeView, .checks, .reset, .filter, .undo, .command,
@@ -97,7 +97,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     }
 
     private static func pastBar(at moment: Moment) -> [ActionID] {
-        let ofLesson: [ActionID] = moment.isStaged ? [.answer, .next, .back] : []
+        let ofLesson: [ActionID] = moment.isStaged ? [.answer, .makeMove, .next, .back] : []
         let ofWhatIf: [ActionID] = [.killLeader, .kill, .earlier, .later, .message, .earlierSentence]
         let first = ofLesson + [.freeze] + (moment.isOpenPast ? ofWhatIf : [])
         return first + usualBar(at: moment).filter { !first.contains($0) }
@@ -116,7 +116,9 @@ package enum Surface: Hashable, Sendable, CaseIterable {
 
     /// None of these labels reveals a fault, which a node's own view must hide.
     private static let viewBar: [ActionID] = [
-        .answer, .next, .back, .showHistory, .earlier, .later, .freeze, .diagram, .nodeView, .checks, .futures, .now,
+        .repeatStep, .answer, .makeMove, .next, .back, .showHistory, .earlier, .later, .freeze, .diagram, .nodeView,
+        .checks,
+        .futures, .now,
         .write, .again, .console, .slower, .faster,
     ]
 

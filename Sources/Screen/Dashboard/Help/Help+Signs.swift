@@ -36,7 +36,7 @@ extension Help {
                 sign("got x←1", "The follower has this entry on disk."),
                 sign("×", "A message that gets lost here."),
                 sign("n1–n3 cut", "A cut link. With an arrow, it is cut in one direction only."),
-                sign("yes ▷ held", "A message on a link that holds its messages."),
+                sign("yes ▷ waits", "A message that a lesson or the command hold keeps on its link."),
                 sign("█▄▄", "The wall of a partition."),
                 sign("░░░", "The preview of a wall."),
                 sign("[t2 x←1]", "An entry of term 2 that this node doesn't know to be committed."),

@@ -58,7 +58,7 @@ extension Model {
             let isAnswer = screen.listedQuestions != nil
             overlays.closeAll()
             if !isAnswer { classroom.plan.route = [] }
-            isAnswer ? visit(name) : replaceCluster(by: .lesson(name, step: 1))
+            isAnswer ? visit(name) : open(itemNamed: name)
         case .moment(let place): click(TimelineBar(moment).index(atColumn: place, of: Ruler.places).map { .moment($0) })
         case .event(let index): click(.historyLine(index))
         }
@@ -124,11 +124,7 @@ extension Model {
     /// Selects a node, if the cluster has it.
     mutating func select(_ node: NodeID) {
         guard run.clusterState[node] != nil else {
-            guard case .question(let question, isAnswered: false)? = run.presentation?.slide else {
-                return reject("there is no \(node): \(moment.digitRange) select a node")
-            }
-            if node.rawValue > question.choices.count { reject("the choices are 1-\(question.choices.count)") }
-            return
+            return reject("there is no \(node): \(moment.digitRange) select a node")
         }
         run.viewport.select(node)
         if !run.viewport.isZoomed { run.viewport.focus = .cluster }

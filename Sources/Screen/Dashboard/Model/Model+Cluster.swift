@@ -83,6 +83,7 @@ extension Model {
 
     /// Prepares the activity for a command of the user. Returns false if the command must not be carried out.
     private mutating func admit(_ command: Command, runsClock: Bool) -> Bool {
+        if command.name == .freeTimer { run.hasFreedTimers = true }
         // Other programs take long to start, so their lesson continues until a line fails.
         let passesTime = (command == .thaw || command.capability == .steps) && present.shows(.algorithm)
         run.presentation?.state.apply(.interfered(passesTime ? .timePassed : .touched))

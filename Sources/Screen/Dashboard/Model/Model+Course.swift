@@ -75,7 +75,32 @@ extension Model {
         }
         if task.hasRuleOff, task.showing == nil { return effects.append(.task(.playWithRule)) }
         guard let next = moment.nextItem else { return overlays.show(LessonList(at: moment, isOffered: true)) }
-        replaceCluster(by: .lesson(next.name, step: 1))
+        open(next)
+    }
+
+    /// Starts an item: at the step that a review points to, or else where the student has left it.
+    mutating func open(_ part: LecturePlan.Part) {
+        if let step = part.step {
+            replaceCluster(by: .lesson(part.name, step: step))
+        } else {
+            open(itemNamed: part.name)
+        }
+    }
+
+    mutating func open(itemNamed name: String) {
+        replaceCluster(by: .lesson(name, step: classroom.plan.leftStep(in: name) ?? 1))
+    }
+
+    mutating func selectNodeOfStep() { if let node = moment.nodeOfStep { run.viewport.point(at: node) } }
+
+    /// Records the step that a student has got to. One who leaves at the last step has seen all of the lesson.
+    mutating func noteProgress(in presentation: Presentation) {
+        guard case .lesson(let name) = presentation.subject, classroom.plan.chosen.isEmpty else { return }
+        let isLast = presentation.slides.count == presentation.allSlides.count
+        let line =
+            isLast ? classroom.plan.endVisit(to: name) : classroom.plan.reach(step: presentation.slides.count, in: name)
+        if let line { effects.append(.screen(.keepProgress(line))) }
+        if isLast { noteFinished(name) }
     }
 
     /// Records that an item has reached its end. A test is finished only if it is passed.
@@ -89,22 +114,22 @@ extension Model {
     /// Marks a choice of the open question. A test doesn't accept a second answer.
     mutating func guess(_ number: Int) {
         guard case .question(let question, isAnswered: false)? = run.presentation?.slide else { return }
-        if moment.test != nil {
-            guard moment.earlierAnswer == nil else {
-                return reject("you have seen this answer already, and only your first try counts")
-            }
-            guard number <= question.choices.count else {
-                return reject("the choices are 1-\(question.choices.count): press the digit in front of your answer")
-            }
-            say("")
+        guard moment.test == nil || moment.earlierAnswer == nil else {
+            return reject("you have seen this answer already, and only your first try counts")
         }
+        guard number <= question.choices.count else {
+            return reject("the choices are 1-\(question.choices.count): press the digit in front of your answer")
+        }
+        say("")
         run.presentation?.guess(number)
     }
 
     /// Begins a new attempt at a lesson that starts before its first question. An unfinished test continues instead.
     mutating func beginAttempt(at presentation: Presentation) {
         if let test = moment.test, classroom.plan.openQuestion(in: test) != nil { return }
-        guard presentation.start.step <= presentation.script.step(ofQuestion: 1) else { return }
+        // After an experiment, the lesson goes on where it was.
+        guard presentation.start.sequel == nil, presentation.start.step <= presentation.script.step(ofQuestion: 1)
+        else { return }
         classroom.plan.book.beginAttempt(at: presentation.name)
     }
 

@@ -53,11 +53,9 @@ extension Model {
         {
             record(slide, in: presentation)
         }
-        // A student who leaves at the last step has seen all of the lesson.
-        if case .lesson(let name) = presentation.subject, classroom.plan.chosen.isEmpty, isNew,
-            presentation.slides.count == presentation.allSlides.count
-        {
-            noteFinished(name)
+        if isNew, !presentation.isPreparing {
+            selectNodeOfStep()
+            noteProgress(in: presentation)
         }
         if presentation.phase == .passed { finish(presentation) }
         if let sequel = presentation.start.sequel, presentation.isPresenting, !presentation.isPreparing {
@@ -118,8 +116,9 @@ extension Model {
     }
 
     private mutating func continueLecture() {
+        if moment.endsCore { return overlays.show(ReportList(CourseReport(ofCoreIn: classroom.plan))) }
         guard let next = moment.nextItem else { return overlays.open(.summary) }
-        replaceCluster(by: .lesson(next.name, step: 1))
+        open(next)
     }
 
     /// Starts a lesson. One outside the lecture is a detour, which returns to the step on the screen.
@@ -160,7 +159,7 @@ extension Model {
             let index = presentation.turn(by: 1)
             run.presentation = presentation
             if presentation.isAtLatest { run.returnToPresent() } else if let index { run.showMoment(after: index) }
-            return
+            return selectNodeOfStep()
         }
         if run.past != nil { return run.returnToPresent() }
         switch presentation.phase {
@@ -204,6 +203,7 @@ extension Model {
         if var presentation = run.presentation, let index = presentation.turn(by: -1) {
             run.presentation = presentation
             run.showMoment(after: index)
+            selectNodeOfStep()
         } else if let presentation = run.presentation, run.past == nil,
             let before = classroom.plan.part(before: presentation.name)
         {

@@ -26,7 +26,10 @@ extension Moment {
         return left.dropFirst().reduce(opening) { "\($0), then \(recipe(for: $1.goal))" }
     }
 
-    private func isDelayed(_ link: LinkState) -> Bool { link.latencyMax > latencyToRestore.upperBound }
+    /// A task's own latency is no fault.
+    private func isDelayed(_ link: LinkState) -> Bool {
+        link.latencyMax > (activity.isTask ? run.shownRecent.linkQuality.usualLatency : latencyToRestore).upperBound
+    }
 
     /// The node whose links have all the delays and losses; `nil` if there is no such node, or if messages are held.
     private var troubledNode: NodeID? {

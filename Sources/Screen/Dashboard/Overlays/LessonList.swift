@@ -25,11 +25,14 @@ final class LessonList: Overlay {
         self.search = search
     }
 
-    /// Selects the first unfinished item from the one on the screen on, or the next part of a lecture.
+    /// Selects the next part of a lecture. For a student, it selects the first unfinished item from the one on the screen
+    /// on, or else the lesson that was left.
     convenience init(at moment: Moment, mayContinueCommand: Bool = false, isOffered: Bool = false) {
         let plan = moment.plan
         let onward = plan.parts.drop { $0.name != moment.courseItem }.first { !plan.isFinished($0) }
-        let next = (plan.chosen.isEmpty ? onward : moment.nextItem) ?? plan.parts.first { !plan.isFinished($0) }
+        let next =
+            (plan.chosen.isEmpty ? onward ?? plan.leftPart : moment.nextItem)
+            ?? plan.parts.first { !plan.isFinished($0) }
         self.init(
             chosen: plan.parts.firstIndex { $0 == next } ?? 0, search: nil, mayContinueCommand: mayContinueCommand,
             isOffered: isOffered)
@@ -73,7 +76,7 @@ final class LessonList: Overlay {
             choice(.pageUp, cursor.moved(by: -page)),
             isOffered ? Action(.pageDown, body: start) : choice(.pageDown, cursor.moved(by: page)),
             Action(.accept, body: start)
-                .label(.bar, text: part.map { "start the \($0.kind.rawValue)" })
+                .label(.bar, text: part.map { "start the \($0.noun)" })
                 .label(.browser, text: "start", isPrimary: true),
         ]
         guard search == nil else {
@@ -112,7 +115,7 @@ final class LessonList: Overlay {
         model.overlays.pop()
         model.classroom.plan.route = []
         let isDetour = !model.classroom.plan.chosen.isEmpty && part.kind == .lesson
-        isDetour ? model.visit(part.name) : model.replaceCluster(by: .lesson(part.name, step: 1))
+        isDetour ? model.visit(part.name) : model.open(part)
     }
 
     func click(_ target: MouseTarget?, in model: inout Model) {
@@ -133,7 +136,9 @@ final class LessonList: Overlay {
             let beginsChapter = !part.chapter.isEmpty && (index == 0 || parts[index - 1].chapter != part.chapter)
             if beginsChapter, search == nil {
                 let own = parts.filter { $0.chapter == part.chapter }
-                let progress = "  \(own.count(where: plan.isFinished)) of \(own.count) finished"
+                let minutes = own.compactMap { $0.minutes }.reduce(0, +)
+                let progress =
+                    "  \(own.count(where: plan.isFinished)) of \(own.count) finished, \(minutes) minutes in all"
                 frame.lines.append(Frame.Line([(part.chapter, .plain.bold), (progress, .faint)], isHeading: true))
             }
             let rows = rows(of: part, remark: remarks[part.name], columns: frame.width, at: moment)
@@ -146,16 +151,19 @@ final class LessonList: Overlay {
         return frame
     }
 
-    /// Returns a part's tick and title, and after them its kind.
+    /// Returns a part's tick and title, and after them its kind and its minutes.
     private func rows(of part: LecturePlan.Part, remark: String?, columns: Int, at moment: Moment) -> [StyledText] {
         let tick = (moment.plan.isFinished(part) ? moment.symbols.tick : "").padded(to: moment.symbols.tick.width + 1)
-        let room = min(columns, LessonList.widthMax) - tick.width - "exercise".width
+        let time = part.minutes.map { ($0 < 10 ? "  " : " ") + "\($0) min" } ?? ""
+        // A narrow window has room only for the minutes.
+        let kind = moment.sizeClass == .narrow && !time.isEmpty ? "" : part.noun.padded(to: "exercise".width)
+        let room = min(columns, LessonList.widthMax) - tick.width - kind.width - time.width
         let titles = Glyph.wrapped(part.title + (remark.map { " (\($0))" } ?? ""), columns: room - 1)
         // A finger needs two rows.
         let gap = moment.size.isUpright && titles.count == 1 ? [""] : []
         return (titles + gap).enumerated().map { row, title in
             guard row == 0 else { return [("".padded(to: tick.width) + title, .plain)] }
-            return [(tick + title.padded(to: room), .plain), (part.kind.rawValue, .faint)]
+            return [(tick + title.padded(to: room), .plain), (kind + time, .faint)]
         }
     }
 

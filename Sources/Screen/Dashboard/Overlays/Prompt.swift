@@ -138,6 +138,8 @@ struct Prompt: Sendable {
         guard !candidates.isEmpty, !isEarly else {
             return text + [(entry.map { " " + $0.sentence } ?? "Enter: run, Esc: cancel", .faint)]
         }
+        // In a lesson, a letter that opens the prompt is usually a slip.
+        if entry == nil, moment.isInLesson, !moment.hasConsole { text.append(("Esc returns to the lesson. ", .plain)) }
         text.append((entry == nil ? "Tab completes:" : " Tab:", .faint))
         for (index, candidate) in candidates.enumerated() {
             text.append((" ", .plain))

@@ -38,7 +38,7 @@ final class ReportList: Overlay {
         }
         model.overlays.closeAll()
         model.classroom.plan.route = route
-        model.replaceCluster(by: .lesson(first.name, step: 1))
+        model.open(first)
     }
 
     func click(_ target: MouseTarget?, in model: inout Model) {

@@ -87,7 +87,7 @@ extension Model {
         }
         replacement.isBesideOwn = slots.contains { $0.isInterrupted }
         replacement.keepsOptions = isFreeUseOfOwnNodes && successor != .phones
-        replacement.isForStudent = classroom.plan.chosen.isEmpty && classroom.audience == nil
+        replacement.isForStudent = moment.isForStudent
         // The lesson about phones begins again on them, and any other one ends.
         let onPhones = Subject.lesson(Lesson.onPhones.name)
         if successor == .phones, run.presentation?.subject == onPhones { replacement.start = Start(onPhones) }

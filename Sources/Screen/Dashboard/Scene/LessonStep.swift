@@ -52,7 +52,8 @@ package struct LessonStep: Hashable, Sendable {
             let next =
                 presentation.isSilent || presentation.subject.isAnswer || ending.isTrouble || moment.test != nil
                 ? nil : moment.nextItem
-            remark = next.map { "The next \($0.kind.rawValue) is \"\($0.title)\"." } ?? ""
+            remark = next.map { "The next \($0.noun) is \"\($0.title)\"." } ?? ""
+            if next != nil, moment.endsCore { remark = "This was the last lesson of the course's core." }
         } else {
             text = moment.run.spokenNames.put(into: presentation.slide?.text ?? "")
             remark = LessonStep.remark(on: presentation, at: moment)
@@ -69,14 +70,16 @@ package struct LessonStep: Hashable, Sendable {
 
     private static func remark(on presentation: Presentation, at moment: Moment) -> String {
         guard presentation.isAtLatest else { return "" }
-        if moment.isPast { return "The picture shows an earlier moment. Next returns to this step." }
-        if presentation.interference == .changed {
-            return "You changed the cluster. The lesson continues on a fresh one."
-        }
+        if let way = moment.wayBackToStep { return way }
         if presentation.isWorking { return moment.isFrozen ? "The clock is frozen." : "Watch the cluster …" }
+        let move = moment.move.map { "Your move: \($0.words)." }
+        return [verdictOnGuess(in: presentation, at: moment), move].compactMap { $0 }.joined(separator: " ")
+    }
+
+    private static func verdictOnGuess(in presentation: Presentation, at moment: Moment) -> String? {
         guard case .question(let question, isAnswered: true)? = presentation.slide, question.isPrediction,
             let guess = moment.markedChoice
-        else { return "" }
+        else { return nil }
         if guess == question.answer { return "That is right." }
         guard case .sentence? = presentation.allSlides.dropFirst(presentation.step).first else {
             return "Not quite. The right answer is marked."

@@ -80,6 +80,7 @@ struct KeyBar {
             case .kill where moment.isLive: slot(.kill, moment.run.spokenNames.put(into: "revive \(moment.selected)"))
             case .partition where hasSlots, .heal where hasSlots: slot(.partition, "partition")
             case .traffic where hasSlots, .message where hasSlots: slot(.traffic, "clients")
+            case .freeze where moment.isInLesson && !moment.isPast: slot(.freeze, "run clock")
             case .freeze where !moment.activity.isTask && !moment.isPast: slot(.freeze, "continue")
             default: ""
             }

@@ -1,7 +1,7 @@
 import Lessons
 import RaftEvents
 
-/// A student's result at the end of a test or of the course, with the items to take next.
+/// A student's result at the end of a test, of the core or of the whole course, with the items to take next.
 package struct CourseReport: Sendable {
     package struct Suggestion: Sendable {
         package let text: String
@@ -25,7 +25,12 @@ package struct CourseReport: Sendable {
         let own = Course.items.filter { $0.name == test.name }.map { LecturePlan.Part($0) }
         let hasPassed = plan.hasPassed(test)
         let next = plan.partInOrder(after: test.name)
-        let route = items.map { LecturePlan.Part($0) } + (hasPassed ? [next].compactMap { $0 } : own)
+        let reviewed = items.map { item in
+            var part = LecturePlan.Part(item)
+            part.step = missed.map { test.topics[$0 - 1] }.filter { $0.item == item }.compactMap { $0.step }.min()
+            return part
+        }
+        let route = reviewed + (hasPassed ? [next].compactMap { $0 } : own)
         let reviews = items.indices.map { index in
             let reasons = missed.filter { test.topics[$0 - 1].item == items[index] }.map { number in
                 let verdict = answers[number]?.choice == nil ? "skipped" : "wrong"
@@ -41,6 +46,28 @@ package struct CourseReport: Sendable {
         summary = "\(plan.score(in: test.name) ?? "") \(verdict)"
         suggestions = reviews + [Suggestion(text: "Take the test again", route: own), onward]
         advised = hasPassed ? suggestions.count - 1 : 0
+    }
+
+    /// The core's items that are unfinished, and the way to the further reading.
+    package init(ofCoreIn plan: LecturePlan) {
+        let core = plan.parts.filter { part in Course.core.contains { $0.name == part.name } }
+        let unfinished = core.filter { !plan.isFinished($0) }
+        let further = plan.parts.first { !core.contains($0) && !plan.isFinished($0) }
+        let result =
+            unfinished.isEmpty
+            ? "Well done: you have finished the core, and know how Raft elects, replicates and keeps its promises."
+            : "You have finished \(core.count - unfinished.count) of the core's \(core.count) items."
+        title = "The end of the core"
+        summary = "\(result) You can stop here. The rest of the course is further reading."
+        let onward = Suggestion(
+            text: further.map { "Read further, with \($0.label)" } ?? "See your results for the whole course",
+            route: [further].compactMap { $0 })
+        suggestions =
+            unfinished.indices.map {
+                Suggestion(text: "Unfinished: \(unfinished[$0].label)", route: Array(unfinished[$0...]))
+            }
+            + [onward]
+        advised = 0
     }
 
     /// The scores of all tests, and the other items that are unfinished.

@@ -42,10 +42,11 @@ extension LecturePlan {
         completeAttempts(at: test).map { test.score(of: $0) }.max()
     }
 
-    /// The remarks in the list of the course, by the item's name: each test's best score and open question, and the items to review
-    /// after a failed one.
+    /// The remarks in the list of the course, by the item's name: the step at which a lesson was left, each test's best
+    /// score and open question, and the items to review after a failed one.
     package var remarks: [String: String] {
         var remarks: [String: String] = [:]
+        for lesson in Lesson.all { remarks[lesson.name] = leftStep(in: lesson.name).map { "at step \($0)" } }
         for test in ChapterTest.all {
             let best = bestScore(in: test).map { "best: \($0) of \(test.topics.count)" }
             let place = openQuestion(in: test).flatMap { $0 > 1 ? "at question \($0)" : nil }

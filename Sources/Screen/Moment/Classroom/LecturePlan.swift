@@ -10,6 +10,8 @@ package struct LecturePlan: Sendable {
         /// The heading in the list; empty without one.
         package var chapter: String = ""
         package var kind: Course.Kind = .lesson
+        /// The step at which a review opens it; otherwise `nil`.
+        package var step: Int?
 
         package init(name: String, title: String) {
             self.name = name
@@ -36,8 +38,14 @@ package struct LecturePlan: Sendable {
             words.split { !$0.isLetter }.contains { $0.hasPrefix(start.lowercased()) }
         }
 
+        /// The time that a beginner needs; `nil` for a part outside the course.
+        package var minutes: Int? { chapter.isEmpty ? nil : Course.minutes[name] }
+
+        /// The kind as the student reads it. A test is played like a lesson.
+        package var noun: String { Course.tests.contains(name) ? "test" : kind.rawValue }
+
         /// `the task "A stale read"`.
-        package var label: String { "the \(kind.rawValue) \"\(title)\"" }
+        package var label: String { "the \(noun) \"\(title)\"" }
     }
 
     /// The parts that the user chose for this lecture; empty for all lessons in their usual order.
@@ -52,6 +60,7 @@ package struct LecturePlan: Sendable {
     /// The items that were finished in earlier sessions. A lecture presents them again.
     private let finishedEarlier: Set<String>
     package var book: AnswerBook
+    private var visits: LessonVisits
     /// The items of a review, which follow each other instead of the course's order.
     package var route: [Part] = []
     /// The events of the lessons so far, counted for the summary.
@@ -74,6 +83,7 @@ package struct LecturePlan: Sendable {
         finished = []
         finishedEarlier = chosen.isEmpty ? progress : []
         book = AnswerBook(lines: finishedEarlier)
+        visits = LessonVisits(lines: finishedEarlier)
         hasAnswers = lessons.contains { Course.firstLessons.contains($0.name) }
         guard hasAnswers else {
             omission = "Only these lessons work here. For the whole course, run raft-tui course."
@@ -124,6 +134,32 @@ package struct LecturePlan: Sendable {
     /// Whether a part was presented to its end, or solved.
     package func isFinished(_ part: Part) -> Bool {
         finished.contains(part.name) || finishedEarlier.contains(part.name)
+    }
+
+    private func isInCourse(_ name: String) -> Bool {
+        chosen.isEmpty && hasAnswers && lessons.contains { $0.name == name }
+    }
+
+    /// Records the step of a lesson that the student has got to. Returns the line to store; `nil` if there is none.
+    package mutating func reach(step: Int, in name: String) -> String? {
+        isInCourse(name) ? visits.reach(step: step, in: name) : nil
+    }
+
+    /// The same for a lesson's last step.
+    package mutating func endVisit(to name: String) -> String? { visits.end(name) }
+
+    /// Returns the step at which the student has left a lesson; `nil` without one. A test continues by its answers instead.
+    package func leftStep(in name: String) -> Int? { test(named: name) == nil ? visits.step(in: name) : nil }
+
+    /// The lesson or test that the student took last, if it was left in the middle.
+    package var leftPart: Part? {
+        guard let name = visits.latest, visits.step(in: name) != nil else { return nil }
+        return lessons.first { $0.name == name }
+    }
+
+    /// Whether the course's core ends with this item. In a review, the next item comes first.
+    func endsCore(_ name: String) -> Bool {
+        chosen.isEmpty && name == Course.core.last?.name && !route.contains { $0.name == name }
     }
 
     /// Returns the part that follows `name`, in a review or else in the usual order; `nil` at the end.

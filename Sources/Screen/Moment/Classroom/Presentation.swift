@@ -24,6 +24,8 @@ package struct Presentation: Sendable {
     package let notes: [Script.Note]
     /// The views that steps call up, by the number of the step.
     private let lenses: [Int: Lens]
+    /// The student's moves, by the number of the step that they follow.
+    package let moves: [Int: Move]
     /// The counter of promised and lost writes; `nil` unless the audience chooses commands in this lesson.
     package var promises: Promises?
     /// True if the presenter has opened a vote on a question that is asked aloud.
@@ -51,6 +53,7 @@ package struct Presentation: Sendable {
         allSlides = script.slides
         notes = script.notes
         lenses = script.lenses
+        moves = script.moves
         for case .question(let question, _) in allSlides where !question.commands.isEmpty { promises = Promises() }
         let hasLoad = script.statements.contains { if case .command(.load) = $0.kind { true } else { false } }
         showsClients = hasLoad && promises == nil
@@ -113,8 +116,18 @@ package struct Presentation: Sendable {
     package func hasSaid(_ beginnings: String...) -> Bool {
         isSilent
             || allSlides.prefix(step).contains { slide in
-                slide.text.split { !$0.isLetter }.contains { word in beginnings.contains { word.hasPrefix($0) } }
+                slide.words.contains { word in beginnings.contains { word.hasPrefix($0) } }
             }
+    }
+
+    /// Whether the step on the screen speaks of the timers or links that the script holds.
+    var isAboutHolds: Bool { slide?.words.contains { $0 == "hold" || $0 == "held" } ?? false }
+
+    /// The node whose part the student plays: the one that a test's question names after "you are".
+    package var ownNode: NodeID? {
+        guard isAtTestQuestion, let words = slide?.words.map({ $0.lowercased() }) else { return nil }
+        let place = words.indices.dropLast(2).first { words[$0] == "you" && words[$0 + 1] == "are" }
+        return place.flatMap { Int(words[$0 + 2].dropFirst()) }.map { NodeID($0) }
     }
 
     /// Returns the number of questions with a right answer, up to this step.
@@ -240,13 +253,7 @@ extension Slide {
         if case .question(let question, _) = self { question.isPrediction } else { false }
     }
 
-    /// The sentence or the question.
-    package var text: String {
-        switch self {
-        case .sentence(let text): text
-        case .question(let question, _): question.sentence
-        }
-    }
+    fileprivate var words: [Substring] { text.split { !$0.isLetter && !$0.isNumber } }
 }
 
 /// The progress of a lesson's script.

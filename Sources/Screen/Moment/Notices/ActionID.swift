@@ -35,6 +35,7 @@ package enum ActionID: String, Sendable, CaseIterable {
 
     // Lessons
     case lessons, questions, next, back, hint, solution, answer, guess, audience, phones, vote
+    case makeMove = "make-move"
     case offerLessons = "offer-lessons"
     case continueLesson = "continue-lesson"
     case repeatStep = "repeat-step"
@@ -186,7 +187,8 @@ extension ActionID {
         case .audienceClose: ["x"]
         case .discardLine: ["Ctrl-C"]
         case .goOn: ["Space"]
-        case .select, .revive, .reviveAll, .read, .answer, .guess, .continueLesson, .offerLessons, .enlargeLogs,
+        case .select, .revive, .reviveAll, .read, .answer, .guess, .makeMove, .continueLesson, .offerLessons,
+            .enlargeLogs,
             .enlargeStore, .details, .oldCluster, .link, .move, .size, .suggestion, .complete, .legend:
             []
         }

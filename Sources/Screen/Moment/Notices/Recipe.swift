@@ -11,7 +11,7 @@ package struct Recipe: Hashable, Sendable {
         case realTime, frozenClock, runningClock, present
         /// The end of a lesson, of typed logs or of a what-if.
         case exit
-        case course, nextLesson, taskHint, checks, futures, audience, help
+        case course, nextLesson, restoredStep, taskHint, checks, futures, audience, help
     }
 
     package enum Input: Hashable, Sendable {
@@ -65,6 +65,7 @@ extension Moment {
         case .course: (keys(.lessons), "lessons")
         // A cluster that was used gives way only to a second press.
         case .nextLesson: (run.isUsed && continuation != nil ? keys(.next, .next) : keys(.next), nil)
+        case .restoredStep: (keys(.repeatStep), nil)
         case .taskHint: (keys(.hint), "hint")
         case .checks: (keys(.checks), nil)
         case .futures: (keys(.futures), nil)

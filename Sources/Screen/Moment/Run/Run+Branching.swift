@@ -28,6 +28,7 @@ extension Run {
         guard let moment = past else { return }
         if startsWhatIf || showsRealPast { whatIfStart = moment }
         presentationEnd = min(presentationEnd, moment.index + 1)
+        scriptedEnd = min(scriptedEnd, moment.index + 1)
         openCommands = OpenCommands()
         past = nil
         pace = Pace()

@@ -54,6 +54,13 @@ package struct Run: Sendable {
     /// The number that a key has written last.
     package var lastWritten: Int64 = 0
 
+    /// The timeline index up to which a lesson's script has given all commands.
+    var scriptedEnd: Int = 0
+    /// True once the user has released timers by a command. The dashboard releases those of a lesson by itself.
+    package var hasFreedTimers: Bool = false
+    /// True while the script gives all commands.
+    var isUnderScript: Bool { presentation.map { $0.interference < .timePassed && !isUsed && !$0.isSilent } ?? false }
+
     /// True if the user or a client has changed the cluster outside a lesson.
     package var isUsed: Bool = false
     /// True if that change includes a write of the user, also one before a resume.
@@ -186,6 +193,7 @@ package struct Run: Sendable {
         let lines = chronicle.narrate(event)
         pace.apply(event, with: lines, before: present, chronicle.recent, boardStart: boardStart)
         chronicle.fold(event, with: lines, isInLesson: activity.isScript)
+        if isUnderScript { scriptedEnd = chronicle.timeline.endIndex }
         if case .began = event.kind, !activity.isTask { console.endCalls() }
         if case .returned(let answer) = event.kind, event.answeredCall != nil {
             console.apply(answer, chronicle, spokenNames)

@@ -42,6 +42,8 @@ package struct Viewport: Sendable {
 
     /// The view that takes the place of the panes.
     package var lens: Lens? { lessonLens ?? chosenLens }
+    /// True if the user has opened the futures, or has chosen an entry in those of a lesson's step.
+    var hasChosenFutures: Bool { lens == .futures && (lessonLens == nil || entry != nil) }
 
     package mutating func show(_ lens: Lens?) {
         lessonLens = nil
@@ -56,8 +58,12 @@ package struct Viewport: Sendable {
         guard step != lensStep else { return }
         lensStep = step
         lessonLens = lens
+        entry = nil
         selected = lens?.node ?? selected
     }
+
+    /// Selects the node that a lesson's step is about, and leaves the view as it is.
+    package mutating func point(at node: NodeID) { selected = node }
 
     /// Selects a node. The checks are then only that node's, or all nodes' again.
     package mutating func select(_ node: NodeID) {

@@ -17,6 +17,9 @@ extension Moment {
     /// The item of the course that follows it.
     package var nextItem: LecturePlan.Part? { courseItem.flatMap(plan.part(after:)) }
 
+    /// True if the lesson on the screen is the last of the course's core, and no review leads on from it.
+    package var endsCore: Bool { courseItem.map(plan.endsCore) ?? false }
+
     /// False for a command that the task on the screen would refuse as forbidden.
     package func allows(_ command: @autoclosure () -> Command) -> Bool {
         guard let task = activity.task else { return true }
@@ -82,7 +85,7 @@ extension Moment {
         let key = display.hasButtons ? "Next" : recipe(for: .nextLesson).words
         if task.hasRuleOff, task.showing == nil {
             let halted = NodeSet(run.present.nodes.filter { $0.standing == .halted }.map { $0.id })
-            let damage = halted.isEmpty ? "" : "\(halted.inWords) noticed the damage, and halted. "
+            let damage = halted.isEmpty ? "" : "\(halted.inWords) halted at a self-check that Raft itself lacks. "
             return damage + "\(key): the same moves with the rule on."
         }
         let next = nextItem.map { "\(key): \($0.label)." }

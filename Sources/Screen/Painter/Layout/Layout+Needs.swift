@@ -17,6 +17,8 @@ extension Layout {
         package var hasClients: Bool = false
         /// True if Logs comes before the chart's lanes and waiting times.
         package var prefersLogs: Bool = false
+        /// True if Logs needs only one row, which says that all logs are empty.
+        package var hasEmptyLogs: Bool = false
         package var hasCounter: Bool = false
         package var hasConsole: Bool = false
         package var hasSecondKeyRow: Bool = false

@@ -138,6 +138,7 @@ package struct Layout {
 
     private mutating func placeRecords(_ area: Rect) {
         guard area.size.rows > 0 else { return }
+        guard !needs.hasEmptyLogs else { return panes[.logs] = area }
         var rest = area
         let frame = isFramed ? 2 : 0
         let storeWidth = min(Layout.storeWidth(in: window.columns), isFramed ? .max : needs.storeWidthMax)

@@ -35,6 +35,8 @@ struct RowPlan {
         let forms: [Layout.Form] = [.framedRing, .ring, .rows]
         let fitting = forms.lazy.map { RowPlan($0, window, needs) }.first { $0.isPossible && $0.spare >= 0 }
         self = fitting ?? RowPlan(needs.hasClients && !needs.hasTable ? .lanes : .joinedRows, window, needs)
+        // The form stays the same when the first entry arrives.
+        if needs.hasEmptyLogs { self[.logs] = min(self[.logs], 1 + frameRows) }
         shrinkToFit()
         if needs.hasClients { growPanesWithChart() } else { growPanes() }
     }
@@ -154,7 +156,7 @@ struct RowPlan {
         // A narrow row has no room for messages beside it, so they get a row below it.
         if form == .rows, !needs.hasTable, SizeClass(window) == .narrow { addRowForEachNode(to: .cluster) }
         // The events of the details need the rows more than the logs do.
-        if self[.logs] > 0, !needs.hasTable || !hasHistoryBelow { addRowForEachNode(to: .logs) }
+        if self[.logs] > 0, !needs.hasEmptyLogs, !needs.hasTable || !hasHistoryBelow { addRowForEachNode(to: .logs) }
         if needs.headline == .needed, mayMoveRing { grow(.headline, to: 2) }
         // The chart will take the rows of Logs and the timeline. In the past, it shares them with Logs.
         if keepsRoomForChart { grow(.logs, to: chartRowsWithoutLanes + logsRows - self[.strip]) }

@@ -59,7 +59,7 @@ extension NetworkPainter {
                 path.direction.pointing(words + count, gap: " ", isHollow: isHollow),
                 path.direction.pointing(words, isHollow: isHollow),
             ]
-            // The red line of a held link says as much as the mark.
+            // The words of a message that waits matter more than its mark.
             let marks = message.progress == .held ? [message.mark, ""] : [message.mark]
             for (text, mark) in marks.flatMap({ mark in texts.map { ($0, mark) } }) {
                 guard let rect = draw(text, mark, of: message, on: path, isSign: false) else { continue }
@@ -102,7 +102,7 @@ extension NetworkPainter {
         messagePlaces.append((message.number, rect))
         // The sign of a loss is at the message's front, where it ends.
         let isMarkFirst = message.isLost && path.to.centre.x < path.from.centre.x
-        let pieces: StyledText = [(text, message.style), (mark, .fault)]
+        let pieces: StyledText = [(text, message.style), (mark, message.markStyle)]
         canvas.write(isMarkFirst ? pieces.reversed() : pieces, row: rect.row, column: rect.column, limit: width)
         return rect
     }
@@ -206,7 +206,9 @@ extension Picture.Message {
 
     /// The sign of a message that has ended or waits; empty while it travels.
     var mark: String {
-        if progress == .held { return " held" }
+        if progress == .held { return " waits" }
         return isLost ? "×" : ""
     }
+
+    var markStyle: Style { isLost ? .fault : .faint }
 }

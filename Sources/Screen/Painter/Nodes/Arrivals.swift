@@ -90,10 +90,10 @@ struct Arrivals {
         case .message(let message, let senders):
             let head = message.isAnswer ? Direction.left.hollowArrow : Direction.left.arrow
             guard case .words(let words) = message.content else {
-                return [[(head, message.style), (message.mark, .fault)]]
+                return [[(head, message.style), (message.mark, message.markStyle)]]
             }
             let texts = words.map { "\(head) \(senders): \($0)" } + words.map { "\(head) \($0)" }
-            return texts.map { [($0, message.style), (message.mark, .fault)] } + [
+            return texts.map { [($0, message.style), (message.mark, message.markStyle)] } + [
                 [(texts[texts.count - 1], message.style)]
             ]
         }

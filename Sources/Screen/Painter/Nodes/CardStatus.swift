@@ -13,8 +13,8 @@ struct CardStatus {
 
     func draw(row: Int, columns whole: Range<Int>, on canvas: inout Canvas) {
         var columns = whole
-        if let mark = card.linkMark {
-            let style = Style(.red, on: .faulty, isBold: true)
+        if let mark = card.isOwn ? " you " : card.linkMark {
+            let style: Style = card.isOwn ? .plain.bold.filled : Style(.red, on: .faulty, isBold: true)
             canvas.write(mark, row: row, column: whole.lowerBound, style: style, limit: whole.count)
             columns = whole.dropFirst(mark.count + 1)
         }

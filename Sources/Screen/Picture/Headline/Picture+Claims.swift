@@ -174,7 +174,8 @@ extension ClusterView {
         let losesAll = state.links.values.allSatisfy { $0.loss == 0 || $0.loss >= 1 }
         let isAnyDescribed = state.links.values.contains { $0.isCut && isDescribed($0) }
         return [
-            claim(.cut, areFurther: isAnyDescribed) { $0.isCut && !isDescribed($0) }, claim(.held) { $0.isHeld },
+            claim(.cut, areFurther: isAnyDescribed) { $0.isCut && !isDescribed($0) },
+            claim(.held) { $0.isHeld && !context.hidesHolds },
             claim(losesAll ? .losesAll : .lossy) { $0.loss > 0 },
         ].compactMap { $0 }
     }

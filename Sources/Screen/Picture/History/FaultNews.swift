@@ -87,7 +87,7 @@ package enum FaultNews: Hashable, Sendable {
                 }
             return (wasLeader ? "The leader " : "") + deed + "."
         case .failed(let node): return "\(node) failed, and stopped."
-        case .halted(let node): return "\(node) halted: it found a broken invariant."
+        case .halted(let node): return "\(node) halted at a self-check, which is no part of Raft."
         case .sight(let node, let isSeen):
             return isSeen ? "\(node) could be watched again." : "\(node) went out of sight."
         case .left(let node): return "\(node) stopped, because it was removed."

@@ -133,6 +133,14 @@ package enum News: Hashable, Sendable {
     var isOutage: Bool { if case .outage = self { true } else { false } }
     var isStep: Bool { if case .step = self { true } else { false } }
 
+    /// True for the commands with which a script arranges a scene. Its faults and repairs belong to the story.
+    package var isStaging: Bool {
+        switch self {
+        case .command, .step, .fault(.timers), .fault(.held), .fault(.released), .fault(.options): true
+        default: false
+        }
+    }
+
     /// True for a step of the frozen clock that has changed nothing. The next line takes its place.
     var isIdleStep: Bool {
         switch self {

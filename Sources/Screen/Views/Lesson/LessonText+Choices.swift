@@ -20,17 +20,21 @@ extension LessonText {
 
     /// The columns after a choice for its tick and its votes, where choices share a line.
     private static let resultColumns = 6
+    /// The columns before a choice: the mark of the selection, the chip with its digit, and a space.
+    private static let keyColumns = 5
 
     /// Returns each choice on a line of its own. They share lines if there isn't enough room for that.
     private func places(ofChoicesOf question: Question, columns: Int) -> (all: [ChoicePlace], isCompact: Bool) {
-        let wrapped = question.lines.map { Glyph.wrapped($0, columns: columns - 4) }
+        let wrapped = question.choices.map { Glyph.wrapped($0, columns: columns - Self.keyColumns - " ✓".width) }
         let room = linesMax - Glyph.wrapped(question.sentence, columns: columns).count
         let isCompact = wrapped.count > room && wrapped.allSatisfy { $0.count == 1 }
         var places: [ChoicePlace] = []
         var (row, column) = (0, 0)
+        // A student alone has no votes.
+        let resultColumns = moment.isForStudent ? " ✓ ".width : Self.resultColumns
         for (index, lines) in wrapped.enumerated() {
             for (offset, line) in lines.enumerated() {
-                let width = 1 + Glyph.width(of: line) + Self.resultColumns
+                let width = Self.keyColumns + Glyph.width(of: line) + resultColumns
                 if column > 0, !isCompact || column + width > columns + 1 {
                     row += 1
                     column = 0
@@ -57,6 +61,9 @@ extension LessonText {
             let used = lines[place.row].reduce(0) { $0 + Glyph.width(of: $1.text) }
             let mark = moment.markedChoice == place.number && place.isFirst ? symbols.selection : " "
             lines[place.row].append((String(repeating: " ", count: max(0, place.column - used)) + mark, .plain))
+            let digit = "\(place.number)"
+            let key: (text: String, style: Style) = isAnswered ? (" \(digit) ", usualStyle) : Self.chip(digit)
+            lines[place.row] += [place.isFirst ? key : ("   ", .plain), (" ", .plain)]
             let isWrong = isAnswered && question.isPrediction && moment.markedChoice == place.number
             let sign = isRight ? symbols.tick : symbols.cross
             let hasVerdict = place.isLast && (isRight || isWrong)

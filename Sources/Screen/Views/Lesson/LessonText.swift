@@ -19,10 +19,10 @@ package struct LessonText: View {
     var needs: Layout.Text {
         var needs = Layout.Text()
         guard let presentation, !presentation.isIntroductionOver else { return needs }
-        let own = presentation.slide.map { lineCount(of: $0) } ?? 1
+        let own = presentation.slide.map { lineCount(of: $0, at: presentation.step) } ?? 1
         needs.rows = 1 + max(own, lines(columns: moment.size.columns - 2).count)
         // On a phone, the longest step would leave the others too little of the picture.
-        let longest = 1 + (presentation.allSlides.map { lineCount(of: $0) }.max() ?? 1)
+        let longest = 1 + (zip(presentation.allSlides, 1...).map { lineCount(of: $0, at: $1) }.max() ?? 1)
         if moment.sizeClass > .narrow || longest <= linesMax + 1 { needs.steadyRows = longest }
         // A test can't be answered without its choices, so the picture gives way to them.
         if presentation.isAtTestQuestion { needs.leaves = .nothing }
@@ -33,15 +33,16 @@ package struct LessonText: View {
     /// The number of lines that leaves the picture enough room for its ring.
     var linesMax: Int { Layout.lessonLines(in: moment.size, moment.needs) }
 
-    private func lineCount(of slide: Slide) -> Int {
+    private func lineCount(of slide: Slide, at step: Int) -> Int {
         let columns = moment.size.columns - 2
         switch slide {
         // After a sentence, a row shows the script line that is running.
         case .sentence: return lines(of: slide, columns: columns).count + 1
         case .question(let question, _):
             let hasOutcome = question.answer == nil && question.commands.isEmpty
+            let hasMove = moment.isForStudent && presentation?.moves[step] != nil
             return lines(of: .question(question, isAnswered: false), columns: columns).count
-                + (hasOutcome ? (moment.sizeClass == .narrow ? 2 : 1) : 0)
+                + (hasOutcome ? (moment.sizeClass == .narrow ? 2 : 1) : 0) + (hasMove ? 1 : 0)
         }
     }
 
@@ -95,13 +96,25 @@ package struct LessonText: View {
                 ending.isTrouble ? .fault : .plain.bold)
                 + lines(afterEnding(of: presentation), .faint)
         }
-        let work =
-            presentation.isAtLatest && presentation.interference == .changed
-            ? lines("You changed the cluster. \(nextKey) continues the lesson on a fresh one.", .plain)
-            : presentation.isWorking
-                ? missingPhones.map { lines($0, .plain) } ?? lines(workLine(of: presentation), .faint) : []
-        return (presentation.slide.map { self.lines(of: $0, columns: columns) } ?? []) + work
+        return (presentation.slide.map { self.lines(of: $0, columns: columns) } ?? [])
+            + remark(on: presentation, columns: columns)
     }
+
+    /// Returns the lines below the slide: the way back to the step, the student's move, or what the script waits for.
+    private func remark(on presentation: Presentation, columns: Int) -> [StyledText] {
+        if let way = moment.wayBackToStep { return Self.wrapped(way, columns: columns, .plain) }
+        if let move = moment.move, !moment.hasConsole {
+            let keys = moment.keysOfMove.flatMap { [Self.chip($0), (" ", .plain)] }
+            let whole: StyledText = [("Your move: press ", .plain)] + keys + [("to \(move.words).", .plain)]
+            return [whole.width <= columns ? whole : keys + [(move.words, .plain)]]
+        }
+        guard presentation.isWorking else { return [] }
+        return missingPhones.map { Self.wrapped($0, columns: columns, .plain) }
+            ?? Self.wrapped(workLine(of: presentation), columns: columns, .faint)
+    }
+
+    /// Returns a key that the reader is to press.
+    static func chip(_ key: String) -> (text: String, style: Style) { (" \(key) ", .plain.bold.filled) }
 
     private func lines(of slide: Slide, columns: Int) -> [StyledText] {
         switch slide {
@@ -113,7 +126,7 @@ package struct LessonText: View {
         }
     }
 
-    private var nextKey: String { moment.hasConsole ? "Page Down or next" : "n" }
+    private var nextKey: String { moment.keyOfNext }
 
     private func workLine(of presentation: Presentation) -> String {
         moment.isFrozen
@@ -136,14 +149,16 @@ package struct LessonText: View {
         if presentation.isSilent { return "\(nextKey) closes the script. The cluster keeps running." }
         if presentation.subject.isAnswer { return "\(nextKey): more questions. Any command: use this cluster freely." }
         if moment.test != nil { return "\(nextKey): your result, and what to review." }
-        let next = moment.nextItem.map { "\(nextKey): next \($0.kind.rawValue), \"\($0.title)\"." }
+        if moment.endsCore { return "\(nextKey): finish the core of the course." }
+        let next = moment.nextItem.map { "\(nextKey): next \($0.noun), \"\($0.title)\"." }
         if presentation.subject.isDemonstration {
             return (next ?? "") + " \(moment.recipe(for: .exit).words): leave the story."
         }
         let wayOut =
             moment.hasOwnCluster
             ? " \(moment.recipe(for: .exit).words): back to your cluster." : " Any command: use this cluster freely."
-        return (next ?? "\(nextKey): what happened in this room.") + wayOut
+        let summary = moment.isForStudent ? "a summary" : "what happened in this room"
+        return (next ?? "\(nextKey): \(summary).") + wayOut
     }
 
     /// The phones that the lesson waits for, as a sentence; `nil` if it waits for something else.

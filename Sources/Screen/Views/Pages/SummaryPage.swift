@@ -70,7 +70,9 @@ package struct SummaryPage: View {
         let encore = moment.plan.encore.map {
             Page.Line("Encore, with n: \($0.title)", .faint, link: .lesson($0.name))
         }
-        return [.heading("To remember")] + moral + [Page.Line(""), .heading("What happened in this room")] + facts + [
+        return [.heading("To remember")] + moral + [
+            Page.Line(""), .heading(moment.isForStudent ? "What happened" : "What happened in this room"),
+        ] + facts + [
             Page.Line(""), Page.Line("At home: raft-tui.html has all lessons, in any browser."),
             Page.Line(":summary FILE.html saves this, with a picture of each step", .faint, link: .type("summary ")),
         ] + (moment.plan.isOver ? [encore].compactMap { $0 } : [])

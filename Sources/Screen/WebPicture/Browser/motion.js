@@ -134,9 +134,9 @@ class MotionView {
   /** Fills `body` with the longest words that have room. Returns their size and the ends of their way; nothing if none have. */
   #fitLabel(body, { words, progress, count }, isLost, detail, [start, end], stretch) {
     const arrow = Object.assign(htmlOf('i', 'heading'), { style: `transform: rotate(${Math.atan2(end.y - start.y, end.x - start.x)}rad)` })
-    const mark = progress === 'held' ? '‖ ' : isLost ? '✕ ' : ''
+    const mark = isLost ? '✕ ' : '', waits = progress === 'held' && htmlOf('span', 'waits', ' waits')
     for (const [text, small] of [...detail ? [[words[0], detail]] : [], ...words.map(text => [text])]) {
-      const line = [mark + text + (count > 1 ? ` ×${count}` : ''), arrow]
+      const line = [htmlOf('span', '', mark + text + (count > 1 ? ` ×${count}` : ''), waits), arrow]
       body.replaceChildren(htmlOf('b', '', ...end.x < start.x ? line.reverse() : line, small && htmlOf('small', '', small)))
       const size = { halfX: body.offsetWidth / 2, halfY: body.offsetHeight / 2 }, ends = stretch(size)
       if (ends) return { size, ends }

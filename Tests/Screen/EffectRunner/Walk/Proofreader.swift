@@ -96,8 +96,11 @@ struct Proofreader {
         guard moment.run.viewport.chosenLine == nil else { return false }
         let sign = HistoryPainter.sign(of: moment.history.tone(of: line)).text
         let start = "\(line.time) \(sign) \(moment.history.text(of: line).prefix { $0 != " " })"
-        // A long answer in the console covers it. So does a notice or a lesson's last answer, if it has only one row.
-        let hasRival = !moment.run.notice.text.isEmpty || moment.isFrozen && moment.answerOfLesson != nil
+        // A long answer in the console covers it. So does a notice, a node's keys or a lesson's last answer, if it has
+        // only one row.
+        let hasRival =
+            !moment.run.notice.text.isEmpty || moment.run.showsNodeActions
+            || moment.isFrozen && moment.answerOfLesson != nil
         let sharesRow = moment.layout.strip.size.rows == 1 && hasRival
         return !rows.contains { $0.contains(start) } && !moment.hasConsole && !sharesRow
     }

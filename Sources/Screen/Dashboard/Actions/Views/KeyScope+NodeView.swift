@@ -5,6 +5,8 @@ extension KeyScope {
         "In a node's view", sharing: Action.inViews, frame: [.nextNode],
         [
             Action.closingView(.nodeView, named: "one node"),
-            Action.changing(.nextNode).button(.frame) { Button("another node", name: $0.digitRange) },
+            Action.changing(.nextNode).button(.frame) {
+                $0.isAsking ? nil : Button("another node", name: $0.digitRange)
+            },
         ])
 }
