@@ -40,9 +40,8 @@ extension Moment {
     /// Chooses the messages that have words, and the columns that the logs keep.
     func addFocus(to context: inout Picture.Context) {
         // A board with a leader opens as if a step had sent its requests.
-        let hasStepped =
-            run.shownRecent.isStepping
-            || run.prologueEnd > 0 && presentation?.interference == LessonState.Interference.none
+        let isUntouchedBoard = run.prologueEnd > 0 && presentation.map { $0.interference == .none } == true
+        let hasStepped = run.shownRecent.isStepping || isUntouchedBoard
         context.isStepping = run.past.map { $0.isAtEvent } ?? (isFrozen && hasStepped && !isStaged)
         let isAtRestingStep = isStaged && presentation?.isWorking != true && !run.isPlaying
         if !isAtRestingStep { context.heldLogs = run.shownPace?.heldLogs }

@@ -32,7 +32,7 @@ struct LessonsInTmux {
             // A test doesn't skip a question with one key.
             if case .question = slide, screen.contains(/Test on .*, question/) {
                 try tmux.press("1")
-                screen = try tmux.wait(for: "›1")
+                screen = try tmux.wait(for: "› 1")
             }
             try tmux.press("PageDown")
             guard case .question = slide else { continue }

@@ -185,9 +185,9 @@ struct PlainTests {
     @Test("a violation that a lesson intends is printed, but doesn't fail --strict", .long)
     func intendedViolation() throws {
         let ending = try Program.run(
-            ["lesson", "basics", "--step", "23", "--plain", "--strict"],
+            ["lesson", "vote-on-disk", "--step", "8", "--plain", "--strict"],
             input: String(repeating: "\n", count: 5))
-        #expect(ending.output.contains("election-safety: n1 and n2 both lead term 4"))
+        #expect(ending.output.contains("election-safety: n1 and n3 both lead term 1"))
         #expect(ending.status == 0 && !ending.output.contains("\n! "))
     }
 

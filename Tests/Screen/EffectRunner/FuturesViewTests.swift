@@ -73,7 +73,7 @@ struct FuturesViewTests {
         session.awaitStep()
         #expect(session.screen.contains("t2 open"), "\(session.screen)")
         // Without a chosen entry, Enter would continue the lesson.
-        for key in [Key.tab, .backTab] { session.press(key) }
+        session.press(.tab)
         _ = try watch("\n")
         #expect(session.presentation?.name == "figure-8" && session.presentation?.step == 10)
         session.press(.pageDown, andWait: 0.5)

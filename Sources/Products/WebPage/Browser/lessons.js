@@ -71,7 +71,7 @@ function lessonList(lessons, chosenLesson) {
     const { name, title, kind, isFinished, remark, minutes } = lesson, index = lessons.indexOf(lesson)
     return startingLesson(name, htmlOf('button', classesOf('', { chosen: index === chosenLesson, finished: isFinished }),
       htmlOf('b', '', isFinished ? '✓' : index + 1), ' ', kind === 'lesson' ? title : `${capitalized(kind)}: ${title}`,
-      make('small', `${minutes} min${remark ? `, ${remark}` : ''}`), isFinished && htmlOf('span', 'unseen', ' (finished)')))
+      make('small', `${remark ? `${remark}, ` : ''}${minutes} min`), isFinished && htmlOf('span', 'unseen', ' (finished)')))
   }
   const group = (title, own) => [
     make('h2', title, ' ', make('small', progressOf(own))), make('div', ...own.map(item)),

@@ -1,7 +1,6 @@
 import ClusterControl
 import Lessons
 import Moment
-import RaftCore
 import RaftEvents
 import Script
 
@@ -108,13 +107,7 @@ extension Action {
     private static let guesses: [Action] = digits(
         .guess, does: "Mark the answer while a question is open. In a lecture, also select that node.",
         while: { $0.isAsking }
-    ) { model, number in
-        // A lecturer who answers a what-if with `3 x` must kill n3.
-        let node = NodeID(number)
-        let selects = !model.moment.isForStudent && model.run.clusterState[node] != nil
-        if selects { model.select(node) }
-        if !selects || number <= model.moment.openChoices { model.guess(number) }
-    }
+    ) { $0.pressDigit(atQuestion: $1) }
 
     private static let room: [Action] = [
         Action(
@@ -183,11 +176,6 @@ extension Moment {
     fileprivate var wouldSkipQuestion: Bool {
         guard test != nil, isAsking, !isPast, presentation?.isPreparing == false else { return false }
         return earlierAnswer == nil && markedChoice == nil
-    }
-
-    /// The number of choices of the open question.
-    fileprivate var openChoices: Int {
-        if case .question(let question, _)? = presentation?.slide { question.choices.count } else { 0 }
     }
 
     fileprivate var warningOfNext: Advice? {

@@ -117,9 +117,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
     /// None of these labels reveals a fault, which a node's own view must hide.
     private static let viewBar: [ActionID] = [
         .repeatStep, .answer, .makeMove, .next, .back, .showHistory, .earlier, .later, .freeze, .diagram, .nodeView,
-        .checks,
-        .futures, .now,
-        .write, .again, .console, .slower, .faster,
+        .checks, .futures, .now, .write, .again, .console, .slower, .faster,
     ]
 
     /// The keys that a lecture needs. The README teaches the same ones.

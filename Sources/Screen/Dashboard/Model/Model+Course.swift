@@ -111,6 +111,13 @@ extension Model {
 
     // MARK: - Answers
 
+    /// In a lecture, the digit also selects its node, so that a lecturer who tries a what-if with `3 x` kills n3.
+    mutating func pressDigit(atQuestion number: Int) {
+        guard !moment.isForStudent, run.clusterState[NodeID(number)] != nil else { return guess(number) }
+        select(NodeID(number))
+        run.presentation?.guess(number)
+    }
+
     /// Marks a choice of the open question. A test doesn't accept a second answer.
     mutating func guess(_ number: Int) {
         guard case .question(let question, isAnswered: false)? = run.presentation?.slide else { return }

@@ -188,8 +188,7 @@ extension ActionID {
         case .discardLine: ["Ctrl-C"]
         case .goOn: ["Space"]
         case .select, .revive, .reviveAll, .read, .answer, .guess, .makeMove, .continueLesson, .offerLessons,
-            .enlargeLogs,
-            .enlargeStore, .details, .oldCluster, .link, .move, .size, .suggestion, .complete, .legend:
+            .enlargeLogs, .enlargeStore, .details, .oldCluster, .link, .move, .size, .suggestion, .complete, .legend:
             []
         }
     }
