@@ -98,7 +98,7 @@ extension Action {
         .label(.bar) { !$0.activity.isScript || $0.presentation?.typed != nil ? nil : "back" }
         .label(.help, text: "Go back by a step")
         .button(.lesson) {
-            guard let presentation = $0.presentation, !presentation.isSilent else { return nil }
+            guard let presentation = $0.presentation, !presentation.isSilent, !$0.offersRestoring else { return nil }
             return Button(
                 "back", name: "Page Up", isEnabled: presentation.place.number > 1 && !presentation.isPreparing)
         },
@@ -143,7 +143,7 @@ extension Action {
             }
         ) { $0.repeatStep() }
         .label(.bar) { $0.presentation?.isOffCourse == true ? "restore" : nil }
-        .label(.lesson) { $0.presentation?.isOffCourse == true ? "restore this step" : nil }
+        .label(.lesson) { $0.offersRestoring ? "restore" : nil }
         .label(.help, text: "Take this step again"),
         Action(
             .endLesson,
@@ -177,6 +177,9 @@ extension Moment {
         guard test != nil, isAsking, !isPast, presentation?.isPreparing == false else { return false }
         return earlierAnswer == nil && markedChoice == nil
     }
+
+    /// True if a browser's button restores the step. It takes the place of "back", because a phone has room for three.
+    fileprivate var offersRestoring: Bool { presentation.map { $0.isOffCourse && $0.isAtLatest } ?? false }
 
     fileprivate var warningOfNext: Advice? {
         if wouldSkipQuestion { return "you haven't answered: press a digit, or this key again to skip the question" }
