@@ -4,7 +4,7 @@
 
 five_times() { Tests/Benchmarks/rounds.py 5 "$@"; }
 
-for name in linearizability looking-back compaction futures; do
+for name in linearizability looking-back compaction futures views; do
     assets/scripts/build.sh swift build --product $name-benchmark
 done
 # These three have rounds of their own.
@@ -21,3 +21,5 @@ $binary bench
 .build/release/linearizability-benchmark
 .build/release/looking-back-benchmark
 .build/release/futures-benchmark
+# This one comes last, because it fails if something has become too slow.
+Tests/Benchmarks/growth.py

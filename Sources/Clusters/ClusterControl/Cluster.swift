@@ -119,6 +119,9 @@ package protocol RunningCluster: Cluster {
     /// reports it, and traces and saved scripts don't have it.
     func slowDown(by divisor: Int)
 
+    /// Lets time pass without waiting for it. Returns false if the nodes are real, or the clock is frozen.
+    func skipAhead(by time: Interval) -> Bool
+
     /// The moments at which a branch can begin; `nil` if the cluster records none.
     var past: (any ClusterPast)? { get }
 
@@ -156,6 +159,8 @@ extension RunningCluster {
 
     /// By default there is no slow motion, because other programs have clocks of their own.
     package func slowDown(by divisor: Int) {}
+
+    package func skipAhead(by time: Interval) -> Bool { false }
 
     package var past: (any ClusterPast)? { nil }
     package var nextEvent: Event? { nil }

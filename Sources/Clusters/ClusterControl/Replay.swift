@@ -15,8 +15,11 @@ package final class Replay: RunningCluster {
     package private(set) var clock = ClusterClock(rate: 0)
     private var speed: Double
     private var slowdown = 1.0
-    /// Events about the replay's own clock, to be emitted next.
-    private var clockEvents: [Event] = []
+    /// The changes of the replay's own clock that have no event yet.
+    private var newRates: [Double] = []
+
+    /// The most events that are emitted at once, so that keys work on a long way.
+    private static let batchMax = 2_000
 
     /// The nodes in the trace.
     package let members: [NodeID]
@@ -40,14 +43,21 @@ package final class Replay: RunningCluster {
     }
 
     /// The present time in the trace.
-    package var now: Instant { min(clock.now, events.last?.at ?? .zero) }
+    package var now: Instant { isOnWay && index > 0 ? events[index - 1].at : min(clock.now, events.last?.at ?? .zero) }
+
+    private var isOnWay: Bool { index < target }
+
+    /// The sentence about a way that takes several batches; `nil` at other times.
+    package var progress: String? {
+        target - index > Replay.batchMax ? "on the way: event \(index) of \(target); Space plays on from here" : nil
+    }
 
     /// Always `nil`: the next event comes after ``delay``, and nothing else leads to one.
     package var eventDescriptor: Int32? { nil }
 
     /// Nanoseconds of real time until the next event is due; `nil` while the clock is frozen.
     package var delay: Int64? {
-        if !clockEvents.isEmpty || index < target { return 0 }
+        if !isSettled { return 0 }
         return index < events.count ? clock.realDelay(until: events[index].at) : nil
     }
 
@@ -77,6 +87,7 @@ package final class Replay: RunningCluster {
             changeClock(0)
         case .thaw:
             if index >= events.count { throw CommandError(Replay.end) }
+            if progress != nil { stop(at: max(1, index)) }
             changeClock(speed)
         case .speed(let rate):
             speed = rate
@@ -110,15 +121,24 @@ package final class Replay: RunningCluster {
     package var nextEvent: Event? { index < events.count ? events[index] : nil }
 
     /// Whether all events up to ``target`` and all events about the clock were taken.
-    package var isSettled: Bool { clockEvents.isEmpty && index >= target }
+    package var isSettled: Bool { newRates.isEmpty && !isOnWay }
 
     /// Returns the events that are due, in order.
     package func takeEvents() -> [Event] {
-        let first = index
-        while index < events.count, index < target || !clock.isFrozen && events[index].at <= clock.now { index += 1 }
-        if index == events.count, !clock.isFrozen { changeClock(0) }
-        defer { clockEvents = [] }
-        return events[first..<index] + clockEvents
+        let batch = events[index...].prefix(Replay.batchMax)
+        let due = batch.indices.prefix { $0 < target || !clock.isFrozen && events[$0].at <= clock.now }
+        index = due.upperBound
+        if isOver, !clock.isFrozen { changeClock(0) }
+        let sequence = index > 0 ? events[index - 1].sequence : 0
+        defer { newRates = [] }
+        return events[due] + newRates.map { Event(at: now, sequence: sequence, kind: .clock(rate: $0)) }
+    }
+
+    /// Goes to the end without emitting the events on the way. The caller must know them.
+    package func skipToEnd() throws(CommandError) {
+        if isOver { throw CommandError(Replay.end) }
+        (index, target, newRates) = (events.count, events.count, [0])
+        clock = ClusterClock(rate: 0, from: events.last?.at ?? .zero)
     }
 
     /// Freezes the clock after the first `count` events of the trace. ``takeEvents()`` returns those that are still
@@ -135,9 +155,5 @@ package final class Replay: RunningCluster {
         emitClock()
     }
 
-    private func emitClock() {
-        let last = max(index, target)
-        let sequence = last > 0 ? events[last - 1].sequence : 0
-        clockEvents.append(Event(at: now, sequence: sequence, kind: .clock(rate: clock.isFrozen ? 0 : speed)))
-    }
+    private func emitClock() { newRates.append(clock.isFrozen ? 0 : speed) }
 }

@@ -93,9 +93,8 @@ package struct FaultProfile: Hashable, Sendable {
         /// The leader is isolated, and another node starts an election while the leader may still hold a lease.
         case overthrow
 
-        /// Whether the fault was added later. Such faults are drawn from other streams, so that known seeds stay the
-        /// same.
-        fileprivate var cameLater: Bool { [.transfer, .members, .switchLeases, .overthrow, .hang].contains(self) }
+        /// Whether the fault is drawn only together with the settings that it needs.
+        fileprivate var needsSettings: Bool { [.members, .switchLeases, .overthrow, .hang].contains(self) }
     }
 
     /// Creates a profile without faults.
@@ -104,12 +103,11 @@ package struct FaultProfile: Hashable, Sendable {
     /// Draws the profile of `seed`.
     package init(seed: UInt64) {
         var random = Generator(seed: seed, stream: 1)
-        func either(_ chance: Double) -> Bool { random.chance(chance) }
-        settings.options.preVote = either(0.5)
-        settings.options.checkQuorum = either(0.5)
-        settings.options.noop = either(0.7)
-        settings.options.staysCandidate = seed.isMultiple(of: 3)
-        settings.options.backsUpByOne = seed.isMultiple(of: 5)
+        settings.options.preVote = random.chance(0.5)
+        settings.options.checkQuorum = random.chance(0.5)
+        settings.options.noop = random.chance(0.7)
+        settings.options.staysCandidate = random.chance(0.3)
+        settings.options.backsUpByOne = random.chance(0.2)
         let timeout = Interval.milliseconds([50, 150, 150, 400][Int(random.below(4))])
         let spread = [1, 2, 4][Int(random.below(3))]
         settings.timing.electionTimeout = timeout...Interval(nanoseconds: timeout.nanoseconds * (2 + Int64(spread)) / 2)
@@ -121,7 +119,7 @@ package struct FaultProfile: Hashable, Sendable {
         latency = .microseconds(50)...max(.microseconds(60), slowest)
         loss = [0, 0, 0.01, 0.1, 0.3][Int(random.below(5))]
         duplication = [0, 0, 0.05, 0.3][Int(random.below(4))]
-        reorders = either(0.5)
+        reorders = random.chance(0.5)
         sync = .microseconds(10)...Interval.microseconds([20, 2_000, 20_000, 60_000][Int(random.below(4))])
         segmentBytes = [512, 4_096, 64 << 20][Int(random.below(3))]
         drift = [0, 0, 0.05, 0.3][Int(random.below(4))]
@@ -130,64 +128,53 @@ package struct FaultProfile: Hashable, Sendable {
         keys = Int(1 + random.below(4))
         thought = .zero...Interval.milliseconds(Int64(clients) * 40)
         faultPause = .milliseconds(20)...Interval.milliseconds([300, 1_000, 4_000][Int(random.below(3))])
-        for fault in Fault.allCases where !fault.cameLater && either(0.5) {
+        for fault in Fault.allCases where !fault.needsSettings && random.chance(0.5) {
             faults[fault] = Int(1 + random.below(4))
         }
-        // Later additions are drawn from a separate stream, so that the profiles of known seeds stay the same.
-        var later = Generator(seed: seed, stream: 4)
-        if later.chance(0.3) { faults[.transfer] = Int(1 + later.below(4)) }
-        if later.chance(0.5) {
-            settings.compaction.every = [2, 8, 40][Int(later.below(3))]
-            settings.compaction.trailing = [0, 1, 20][Int(later.below(3))]
-            settings.limits.bytesPerChunkMax = [16, 200, 1 << 18][Int(later.below(3))]
+        if random.chance(0.5) {
+            settings.compaction.every = [2, 8, 40][Int(random.below(3))]
+            settings.compaction.trailing = [0, 1, 20][Int(random.below(3))]
+            settings.limits.bytesPerChunkMax = [16, 200, 1 << 18][Int(random.below(3))]
         }
         if !faults.isEmpty, faults[.cut] ?? faults[.partition] ?? faults[.isolateLeader] != nil {
             faults[.heal] = Int(2 + random.below(4))
         }
-        if later.chance(0.4) { turnLeasesOn(&later) }
-        let onlyLeadersFall = either(0.25)
+        if random.chance(0.4) { turnLeasesOn(&random) }
+        let onlyLeadersFall = random.chance(0.25)
         if onlyLeadersFall { letLeadersFall(&random) }
-        if later.chance(0.4) { letMembersChange(&later) }
-        if !onlyLeadersFall, !changesOnElection { letDisksBeSlow(seed: seed) }
-        boundLogByWeight(seed: seed)
-        // The number of this stream was chosen so that the seeds in the manual's table stay valid.
-        var names = Generator(seed: seed, stream: 257)
-        if names.chance(0.3) { (namedWrites, longValues) = (0.5, 0.5) }
-        appliesLater = names.chance(0.5)
-        if names.chance(0.3) { reading = Interval(nanoseconds: timeout.nanoseconds / 50) }
-        if names.chance(0.3) { loyalClients = 0.5 }
-        if seed > FaultProfile.lastSeedWithoutSetIfAbsent, names.chance(0.5) { writesIfAbsent = 0.7 }
+        if random.chance(0.4) { letMembersChange(&random) }
+        if !onlyLeadersFall, !changesOnElection { letDisksBeSlow(&random) }
+        boundLogByWeight(&random)
+        if random.chance(0.3) { (namedWrites, longValues) = (0.5, 0.5) }
+        appliesLater = random.chance(0.5)
+        if random.chance(0.3) { reading = Interval(nanoseconds: timeout.nanoseconds / 50) }
+        if random.chance(0.3) { loyalClients = 0.5 }
+        if random.chance(0.5) { writesIfAbsent = 0.7 }
     }
 
-    /// The manual and the tests name the seeds up to this one, so their runs must not change.
-    package static let lastSeedWithoutSetIfAbsent: UInt64 = 1_000
-
     /// Takes snapshots also when the log reaches a size in bytes, in some profiles.
-    private mutating func boundLogByWeight(seed: UInt64) {
-        var random = Generator(seed: seed, stream: 8)
+    private mutating func boundLogByWeight(_ random: inout Generator) {
         guard random.chance(0.4) else { return }
         settings.compaction.bytesMax = [100, 1_000][Int(random.below(2))]
         settings.compaction.trailingBytesMax = [0, 100, 1_000][Int(random.below(3))]
         settings.compaction.transferBytesMax = [0, 200, 5_000][Int(random.below(3))]
     }
 
-    /// In some profiles, makes syncs slower than an election timeout, or adds hanging disks. The number of this stream
-    /// was chosen so that most seeds that detect a missing rule stay valid.
-    private mutating func letDisksBeSlow(seed: UInt64) {
-        var random = Generator(seed: seed, stream: 55)
+    /// In some profiles, makes syncs slower than an election timeout, or adds hanging disks.
+    private mutating func letDisksBeSlow(_ random: inout Generator) {
         if random.chance(0.1) { sync = .milliseconds(100) ... .milliseconds(500) }
         if !faults.isEmpty, random.chance(0.2) { faults[.hang] = Int(1 + random.below(4)) }
     }
 
     /// Adds membership changes. Disks are not wiped, because a wiped node would have to be removed and added before it
     /// can vote again.
-    private mutating func letMembersChange(_ later: inout Generator) {
-        outsiders = Int(later.below(UInt64(FaultProfile.outsidersMax) + 1))
+    private mutating func letMembersChange(_ random: inout Generator) {
+        outsiders = Int(random.below(UInt64(FaultProfile.outsidersMax) + 1))
         guard !faults.isEmpty else { return }
         faults[.wipe] = nil
-        faults[.members] = Int(2 + later.below(8))
-        if later.chance(0.5) { letEveryLeaderChangeMembers(&later) }
-        settings.limits.learnerLagMax = [0, 2, 100][Int(later.below(3))]
+        faults[.members] = Int(2 + random.below(8))
+        if random.chance(0.5) { letEveryLeaderChangeMembers(&random) }
+        settings.limits.learnerLagMax = [0, 2, 100][Int(random.below(3))]
         // Without PreVote and CheckQuorum, removed nodes that don't know of their removal would start elections for
         // ever (thesis §4.2.3).
         if !settings.options.preVote { settings.options.checkQuorum = true }
@@ -195,35 +182,35 @@ package struct FaultProfile: Hashable, Sendable {
 
     /// Turns lease reads on, with leaders that are isolated now and then. Clock drift stays within the limit that
     /// leases rely on.
-    private mutating func turnLeasesOn(_ later: inout Generator) {
+    private mutating func turnLeasesOn(_ random: inout Generator) {
         settings.options.lease = true
         leaseReads = 0.8
         drift = min(drift, Double(Timing.driftMax) / 100)
         // With CheckQuorum, an isolated leader steps down at about the time when its lease ends. This would hide a
         // lease that doesn't expire.
-        if later.chance(0.7) { settings.options.checkQuorum = false }
+        if random.chance(0.7) { settings.options.checkQuorum = false }
         // These timeouts are longer than a client waits for one node. A client can then find the new leader while the
         // old one still has its lease.
-        if later.chance(0.5) { settings.timing.electionTimeout = .seconds(2) ... .seconds(3) }
+        if random.chance(0.5) { settings.timing.electionTimeout = .seconds(2) ... .seconds(3) }
         guard !faults.isEmpty else { return }
-        if later.chance(0.3) { faults[.switchLeases] = Int(1 + later.below(4)) }
-        if later.chance(0.5) { faults[.isolateLeader] = Int(1 + later.below(4)) }
-        if later.chance(0.5) { faults[.overthrow] = Int(1 + later.below(4)) }
+        if random.chance(0.3) { faults[.switchLeases] = Int(1 + random.below(4)) }
+        if random.chance(0.5) { faults[.isolateLeader] = Int(1 + random.below(4)) }
+        if random.chance(0.5) { faults[.overthrow] = Int(1 + random.below(4)) }
         if faults[.isolateLeader] ?? faults[.overthrow] != nil, faults[.heal] == nil {
-            faults[.heal] = Int(2 + later.below(4))
+            faults[.heal] = Int(2 + random.below(4))
         }
     }
 
     /// Makes every new leader change the members at once, and often isolates it from some of them. This leads to two
     /// leaders with a change each: the bug of 2015 in single-server changes (thesis §4.1). It needs an even number of
     /// voters.
-    private mutating func letEveryLeaderChangeMembers(_ later: inout Generator) {
+    private mutating func letEveryLeaderChangeMembers(_ random: inout Generator) {
         changesOnElection = true
-        startsSmaller = later.chance(0.7)
+        startsSmaller = random.chance(0.7)
         settings.options.checkQuorum = false
-        settings.options.preVote = later.chance(0.5)
+        settings.options.preVote = random.chance(0.5)
         settings.options.lease = false
-        settings.options.noop = later.chance(0.5)
+        settings.options.noop = random.chance(0.5)
         loss = 0
         faults = [.heal: 3, .members: 1, .isolateLeader: 2]
         let timeout = settings.timing.electionTimeout.lowerBound.nanoseconds

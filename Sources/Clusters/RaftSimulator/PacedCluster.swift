@@ -110,8 +110,16 @@ package final class PacedCluster: RunningCluster {
 
     /// Nanoseconds of real time until the next scheduled step is due; `nil` if there is none, or the clock is frozen.
     package var delay: Int64? {
-        if cluster.hasEvents || cluster.hasWork { return 0 }
+        // Disks take the cluster's time, unless its clock is frozen.
+        if cluster.hasEvents || cluster.isFrozen && cluster.hasWork { return 0 }
         return cluster.isFrozen ? nil : cluster.next.flatMap { clock.realDelay(until: $0) }
+    }
+
+    package func skipAhead(by time: Interval) -> Bool {
+        guard !cluster.isFrozen else { return false }
+        // The clock must not run away from a simulation that is behind.
+        if delay != 0 { clock = clock.moved(to: clock.now + time) }
+        return true
     }
 
     package func slowDown(by divisor: Int) {

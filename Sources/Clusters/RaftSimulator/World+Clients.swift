@@ -245,6 +245,6 @@ extension World {
     }
 
     private mutating func drawReadMode() -> ReadMode {
-        profile.leaseReads > 0 && readModeRandom.chance(profile.leaseReads) ? .lease : .readindex
+        profile.leaseReads > 0 && clientRandom.chance(profile.leaseReads) ? .lease : .readindex
     }
 }

@@ -49,11 +49,9 @@ package struct World: Sendable {
     var load: LoadSchedule?
     var loadWake: Instant?
     var random: Generator
-    /// The source of read modes. Separate from ``random``, so that existing seeds stay the same.
-    var readModeRandom: Generator
     /// The source of the durations of snapshot tasks, and of opening and closing disks.
     var fileRandom: Generator
-    /// Decides on writes with an idempotency key, long values, and clients that know only one node.
+    /// Decides on read modes, writes with an idempotency key, long values, and clients that know only one node.
     var clientRandom: Generator
     var cuts: LinkTable<Bool>
     /// Whether the world is controlled by commands: there are no random calls, faults or restarts.
@@ -109,7 +107,6 @@ package struct World: Sendable {
         cuts = LinkTable(nodes: World.nodesMax, false)
         lastDue = LinkTable(nodes: World.nodesMax, .zero)
         random = Generator(seed: seed, stream: 2)
-        readModeRandom = Generator(seed: seed, stream: 5)
         fileRandom = Generator(seed: seed, stream: 6)
         clientRandom = Generator(seed: seed, stream: 7)
         let members = profile.startsSmaller ? max(1, nodes - 1) : nodes

@@ -136,10 +136,11 @@ package struct LogCollection {
 
     private mutating func add(_ message: EtcdMessage, at number: Int) {
         let key = key(of: message.source)
-        // The stream is removed first, so that its lines aren't copied.
-        let known = streams.removeValue(forKey: key)
-        guard known != nil || streams.count < 2 * LogCollection.processesMax else { return }
-        var stream = known ?? LogStream(number: streams.count, source: message.source, file: form.name)
+        guard streams.count < 2 * LogCollection.processesMax || streams[key] != nil else { return }
+        // No other variable may have the stream, or each line would copy all earlier ones.
+        var stream =
+            streams.removeValue(forKey: key)
+            ?? LogStream(number: streams.count, source: message.source, file: form.name)
         defer { streams[key] = stream }
         // A second paste, too, can begin within a line. The time of the line before is then another member's.
         if message.time == nil, stream.clock.hasTimes, let writer = message.writer, stream.stores[writer] == nil,

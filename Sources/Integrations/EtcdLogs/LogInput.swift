@@ -1,12 +1,12 @@
-import Shell
+import Basics
 import Essentials
 import Platform
+import Shell
 
 /// Reads log files of any size, a part at a time.
 package enum LogInput {
-    private static let partSize = 1 << 20
-    /// The beginning of a file that shows the form of its lines.
-    private static let sampleSize = 1 << 16
+    /// Longer lines aren't etcd's.
+    private static let lineBytesMax = 16 << 20
 
     /// Returns the files below a directory, or the path itself.
     package static func files(at path: String) throws -> [String] {
@@ -27,49 +27,17 @@ package enum LogInput {
         -> String?
     {
         let name = path == "-" ? "standard input" : isAnonymous ? "file \((paths.firstIndex(of: path) ?? 0) + 1)" : path
-        let file = path == "-" ? STDIN_FILENO : open(path, O_RDONLY | O_CLOEXEC)
-        guard file >= 0 else { throw Failure("can't read \(name): \(SystemError())") }
-        defer { if file > STDIN_FILENO { close(file) } }
+        let file = try LogFile(path, named: name)
+        guard let beginning = try file.next() else {
+            return file.isDamaged
+                ? "\(name) is damaged: copy it again"
+                : "\(name) is empty: etcd writes its log to standard error, or to the journal"
+        }
+        if Files.isUTF16(beginning) { return Failure.notUTF8(name).description }
+        if isBinary(beginning) { return "\(name) is a binary file: etcd's logs are text" }
         let (eventsBefore, controllersBefore) = (collection.eventCount, collection.controllerLines)
-        var lines = LineSplitter()
-        var kind = Kind.text
-        var isFirst = true
-        var hasBegun = false
-        var source = file
-        var process: pid_t?
-        /// Waits for gzip, if it runs. Returns false if it has failed.
-        func endProcess() -> Bool {
-            guard let running = process else { return true }
-            process = nil
-            close(source)
-            var status: Int32 = 0
-            while waitpid(running, &status, 0) < 0, errno == EINTR {}
-            return status == 0
-        }
-        defer { _ = endProcess() }
-        while let part = try nextPart(of: source, name) {
-            isFirst = false
-            if !hasBegun {
-                kind = Kind(part)
-                if kind == .gzip, process == nil {
-                    guard file > STDIN_FILENO, lseek(file, 0, SEEK_SET) == 0 else {
-                        return "\(name) is compressed: give its text, for example with zcat"
-                    }
-                    (process, source) = try unzip(file)
-                    continue
-                }
-                if kind == .binary || kind == .gzip { return "\(name) is a binary file: etcd's logs are text" }
-                let text = kind.text(of: part)
-                collection.begin(
-                    file: shortName(of: path, among: paths), path: path, sample: Array(text.prefix(sampleSize)))
-                hasBegun = true
-            }
-            lines.add(kind.text(of: part), &collection)
-        }
-        lines.end(&collection)
-        collection.end()
-        guard endProcess() else { return "\(name) is damaged, so its end may be missing: copy it again" }
-        if isFirst { return "\(name) is empty: etcd writes its log to standard error, or to the journal" }
+        try read(file, from: beginning, named: shortName(of: path, among: paths), at: path, into: &collection)
+        if file.isDamaged { return "\(name) is damaged, so its end may be missing: copy it again" }
         guard collection.eventCount == eventsBefore else { return nil }
         let need = "give etcd's whole log, from journalctl -u etcd, crictl logs or /var/log/pods"
         let quote = isAnonymous ? "" : ". It begins with \"\(collection.firstLine)\""
@@ -96,89 +64,31 @@ package enum LogInput {
         return parts.dropFirst(shared ?? parts.count - 1).joined(separator: "/")
     }
 
-    private static func nextPart(of file: Int32, _ name: String) throws -> [UInt8]? {
-        let part = try [UInt8](unsafeUninitializedCapacity: partSize) { buffer, count in
-            var length = 0
-            repeat { length = Platform.read(file, buffer.baseAddress, partSize) } while length < 0 && errno == EINTR
-            guard length >= 0 else { throw Failure("can't read \(name): \(SystemError())") }
-            count = length
-        }
-        return part.isEmpty ? nil : part
-    }
-
-    private static func unzip(_ file: Int32) throws -> (pid_t, Int32) {
-        let pipe = try PrivatePipe()
-        defer { close(pipe.writer) }
-        do {
-            let process = try ChildProcess.start(
-                "gzip", ["-dc"], environment: ProcessInfo.processInfo.environment,
-                descriptors: [file, pipe.writer, nil])
-            return (process, pipe.reader)
-        } catch { throw Failure("can't run gzip: \(error)") }
-    }
-
-    private enum Kind {
-        case text, gzip, binary
-        /// UTF-16, as PowerShell saves it.
-        case wide
-        /// Text whose lines end in a carriage return alone.
-        case returns
-
-        init(_ beginning: [UInt8]) {
-            let sample = beginning.prefix(4_096)
-            if sample.starts(with: [0x1f, 0x8b]) {
-                self = .gzip
-            } else if sample.starts(with: [0xff, 0xfe]) || sample.starts(with: [0xfe, 0xff]) {
-                self = .wide
-            } else if sample.count(where: { (1...6).contains($0) }) * 100 > sample.count {
-                self = .binary
-            } else {
-                self = sample.dropLast().contains(13) && !beginning.contains(10) ? .returns : .text
-            }
-        }
-
-        /// Returns a part of the file as lines of UTF-8.
-        func text(of part: [UInt8]) -> [UInt8] {
-            switch self {
-            // What matters in etcd's lines is ASCII, so the low bytes are enough.
-            case .wide: part.filter { $0 != 0 && $0 < 0x80 }
-            case .returns: part.map { $0 == 13 ? 10 : $0 }
+    private static func read(
+        _ file: LogFile, from beginning: [UInt8], named name: String, at path: String,
+        into collection: inout LogCollection
+    ) throws {
+        let (lineFeed, carriageReturn) = (UInt8(ascii: "\n"), UInt8(ascii: "\r"))
+        let hasOnlyReturns = !beginning.contains(lineFeed) && beginning.dropLast().contains(carriageReturn)
+        func cleaned(_ part: [UInt8]) -> [UInt8] {
+            if hasOnlyReturns { return part.map { $0 == carriageReturn ? lineFeed : $0 } }
             // A power cut and logrotate's copytruncate leave zeros in a log.
-            default: memchr(part, 0, part.count) == nil ? part : part.filter { $0 != 0 }
-            }
+            return memchr(part, 0, part.count) == nil ? part : part.filter { $0 != 0 }
         }
-    }
-}
-
-/// Joins the parts of lines that were read apart.
-private struct LineSplitter {
-    private var rest: [UInt8] = []
-
-    /// Longer lines aren't etcd's.
-    private static let bytesMax = 16 << 20
-
-    mutating func add(_ part: [UInt8], _ collection: inout LogCollection) {
-        part.withUnsafeBytes { bytes in
-            guard let base = bytes.baseAddress else { return }
-            var start = 0
-            while let found = memchr(base + start, 10, bytes.count - start) {
-                let end = UnsafeRawPointer(found) - base
-                let line = UnsafeRawBufferPointer(rebasing: bytes[start..<end])
-                if rest.isEmpty {
-                    collection.read(line)
-                } else {
-                    rest += line
-                    rest.withUnsafeBytes { collection.read($0) }
-                    rest.removeAll(keepingCapacity: true)
-                }
-                start = end + 1
-                if start == bytes.count { return }
-            }
-            if rest.count < LineSplitter.bytesMax { rest += bytes[start...] }
+        var splitter = LineSplitter(bytesMax: lineBytesMax)
+        var next: [UInt8]? = cleaned(beginning)
+        collection.begin(file: name, path: path, sample: next ?? [])
+        while let part = next {
+            for line in splitter.lines(in: part[...]) { line.bytes.withUnsafeBytes { collection.read($0) } }
+            next = try file.next().map(cleaned)
         }
+        splitter.finish()?.bytes.withUnsafeBytes { collection.read($0) }
+        collection.end()
     }
 
-    mutating func end(_ collection: inout LogCollection) {
-        if !rest.isEmpty { rest.withUnsafeBytes { collection.read($0) } }
+    /// True if more than one in a hundred bytes is a control character that no log has.
+    private static func isBinary(_ beginning: [UInt8]) -> Bool {
+        let sample = beginning.prefix(4_096)
+        return sample.count(where: { (1...6).contains($0) }) * 100 > sample.count
     }
 }

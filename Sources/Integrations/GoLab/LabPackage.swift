@@ -122,7 +122,7 @@ extension ScratchDirectory {
         var missing: [String] = []
         var copies: [String: String] = [:]
         for file in package.files {
-            let source = try Files.read(file)
+            let source = try Files.readExactly(file)
             missing = LabOverlay.missingFunctions(in: source)
             guard missing.isEmpty else { continue }
             let copy = "\(path)/network\(copies.count).go"

@@ -111,11 +111,7 @@ package struct LabTest: Sendable {
     }
 
     private static func forEachLine(of recording: [UInt8], _ handle: (LabLine) throws -> Void) rethrows {
-        var rest = recording[...]
-        while !rest.isEmpty {
-            let end = rest.firstIndex(of: UInt8(ascii: "\n")) ?? rest.endIndex
-            let line = rest[..<end]
-            rest = rest[end...].dropFirst()
+        for line in recording.split(separator: UInt8(ascii: "\n")) {
             // A test that ends its process can cut the last line off.
             if let line = LabLine(line) { try handle(line) }
         }

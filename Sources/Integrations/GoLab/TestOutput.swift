@@ -1,3 +1,4 @@
+import Basics
 import OutsideView
 import RaftEvents
 
@@ -44,7 +45,7 @@ package struct TestOutput {
     private var isInFailure = false
     /// The reasons for a failure that the present test hasn't reported yet. With -v, they come first.
     private var reasons: [String] = []
-    private var line: [UInt8] = []
+    private var splitter = LineSplitter(bytesMax: 64 << 20)
 
     private static let linesMax = 200_000
     private static let lengthMax = 500
@@ -55,28 +56,19 @@ package struct TestOutput {
 
     /// - Parameter now: In nanoseconds since 1970.
     package mutating func read(_ bytes: ArraySlice<UInt8>, at now: Int64) {
-        var rest = bytes
-        while let end = rest.firstIndex(of: UInt8(ascii: "\n")) {
-            line += rest[..<end]
-            endLine(at: now)
-            rest = rest[(end + 1)...]
-        }
-        line += rest
-        shortenLine()
+        for line in splitter.lines(in: bytes) { handle(line.bytes, at: now) }
     }
 
     /// Handles a last line without an end.
-    package mutating func end(at now: Int64) { if !line.isEmpty { endLine(at: now) } }
+    package mutating func end(at now: Int64) { if let line = splitter.finish() { handle(line.bytes, at: now) } }
 
     /// Removes the middle of a long line. Its end can be a report that follows output without a line break.
-    private mutating func shortenLine() {
-        guard line.count > TestOutput.lengthMax else { return }
-        line.replaceSubrange(TestOutput.lengthMax / 2..<line.count - TestOutput.lengthMax / 2, with: "...".utf8)
+    private static func shortened(_ line: [UInt8]) -> [UInt8] {
+        line.count > lengthMax ? line.prefix(lengthMax / 2) + "...".utf8 + line.suffix(lengthMax / 2) : line
     }
 
-    private mutating func endLine(at now: Int64) {
-        shortenLine()
-        defer { line.removeAll(keepingCapacity: true) }
+    private mutating func handle(_ whole: [UInt8], at now: Int64) {
+        let line = TestOutput.shortened(whole)
         // With -json, each line of the tests is in an object.
         let json = line.first == UInt8(ascii: "{") ? JSONValue(line) : nil
         if json?["Action"] != nil, json?["Output"] == nil { return }

@@ -22,17 +22,23 @@ package struct TraceReader {
     private var nodes = 0
 
     /// Passes every event to `body`, in order, up to the last whole line.
-    package static func read(_ path: String, _ body: (Event) throws -> Void) throws -> TraceReader {
+    package static func read(_ path: String, bytesMax: Int = .max, _ body: (Event) throws -> Void) throws -> TraceReader
+    {
         var input = try TraceLines(path)
         var reader = TraceReader(path: path)
         var progress = ProgressLine()
         var line = 0
         defer { progress.clear() }
         while let lines = try input.next(line: line + 1) {
+            guard max(input.file.size ?? 0, input.file.offset) <= bytesMax else {
+                let limit = bytesMax >> 20
+                throw Failure(
+                    "\(path) has more than \(limit) MiB: open its beginning, which head -c \(limit)M gives you")
+            }
             if let size = input.file.size {
                 progress.show("reading \(path): \(input.file.offset * 100 / max(1, size)) %")
             }
-            for (text, event) in zip(lines, decode(lines[...])) {
+            for (text, event) in zip(lines, decode(lines)) {
                 line += 1
                 switch event {
                 case .success(let event): for event in try reader.check(event, line: line) { try body(event) }
@@ -54,13 +60,14 @@ package struct TraceReader {
     /// Number of lines that are decoded together. All cores share the decoding, because it takes nearly all the time.
     private static let partSize = 256
 
-    private static func decode(_ lines: ArraySlice<ArraySlice<UInt8>>) -> [Result<Event, any Error>] {
+    private static func decode(_ lines: [[UInt8]]) -> [Result<Event, any Error>] {
         let count = (lines.count + partSize - 1) / partSize
         let parts = Mutex([[Result<Event, any Error>]](repeating: [], count: count))
         DispatchQueue.concurrentPerform(iterations: count) { part in
             let decoder = JSONDecoder()
             let events = lines.dropFirst(part * partSize).prefix(partSize).map { line in
-                Result { try decoder.decode(Event.self, from: Data(line)).parsingCommand }
+                let text = String(decoding: line, as: UTF8.self)
+                return Result { try decoder.decode(Event.self, from: Data(text.utf8)).parsingCommand }
             }
             parts.withLock { $0[part] = events }
         }

@@ -1,20 +1,15 @@
-import Platform
+import Basics
 import Shell
 
-/// The lines of a trace in UTF-8, a part at a time, so that memory doesn't grow with the file.
+/// The lines of a trace, a part at a time, so that memory doesn't grow with the file.
 struct TraceLines {
     let file: InputFile
     /// True if the last line has no line break.
     private(set) var isUnfinished = false
     private let path: String
-    /// The beginning of a line whose end wasn't read yet.
-    private var rest: [UInt8] = []
-    private var isAtEnd = false
+    private var splitter = LineSplitter(bytesMax: TraceLines.lineBytesMax)
 
     private static let lineBytesMax = 64 << 20
-    /// A trace in UTF-16 is converted as a whole.
-    private static let wideBytesMax = 512 << 20
-    private static let lineBreak = UInt8(ascii: "\n")
 
     init(_ path: String) throws {
         self.path = path
@@ -24,56 +19,30 @@ struct TraceLines {
     /// Returns the next lines that aren't empty; `nil` at the end of the file.
     ///
     /// - Parameter line: The number of the next line, for errors.
-    mutating func next(line: Int) throws -> [ArraySlice<UInt8>]? {
-        while !isAtEnd {
-            let block = try nextBlock()
-            if block.isEmpty {
-                isAtEnd = true
-                isUnfinished = !rest.isEmpty
-                return isUnfinished ? [rest[...]] : nil
-            }
-            let lines = complete(with: block)
-            guard max(rest.count, lines.first?.count ?? 0) <= TraceLines.lineBytesMax else {
+    mutating func next(line: Int) throws -> [[UInt8]]? {
+        guard let block = try nextBlock() else {
+            guard case .whole(let last)? = splitter.finish() else { return nil }
+            isUnfinished = true
+            return [last]
+        }
+        var lines: [[UInt8]] = []
+        for next in splitter.lines(in: block) {
+            guard case .whole(let bytes) = next else {
+                let limit = "\(TraceLines.lineBytesMax >> 20) MiB"
                 throw Failure(
-                    "\(path), line \(line) has more than \(TraceLines.lineBytesMax >> 20) MiB: a trace has one event a line"
-                )
+                    "\(path), line \(line + lines.count) has more than \(limit): a trace has one event a line")
             }
-            if !lines.isEmpty { return lines }
+            if !bytes.isEmpty { lines.append(bytes) }
         }
-        return nil
-    }
-
-    private func nextBlock() throws -> [UInt8] {
-        let isFirst = file.offset == 0
-        let block = try file.next()
-        guard isFirst else { return block }
-        if Files.isLittleEndianUTF16(block) != nil {
-            return Files.inUTF8(try block + file.rest(max: TraceLines.wideBytesMax))
-        }
-        // Some editors begin a file with a byte order mark.
-        return block.starts(with: [0xef, 0xbb, 0xbf]) ? Array(block.dropFirst(3)) : block
-    }
-
-    /// Returns the lines that end in `block`, and keeps what follows them.
-    private mutating func complete(with block: [UInt8]) -> [ArraySlice<UInt8>] {
-        var lines: [ArraySlice<UInt8>] = []
-        var start = 0
-        while let end = TraceLines.lineEnd(in: block, from: start) {
-            let line = rest.isEmpty ? block[start..<end] : (rest + block[start..<end])[...]
-            if !line.isEmpty { lines.append(line) }
-            rest = []
-            start = end + 1
-        }
-        rest += block[start...]
         return lines
     }
 
-    /// This module isn't optimized, so the C library searches.
-    private static func lineEnd(in block: [UInt8], from start: Int) -> Int? {
-        block.withUnsafeBytes { bytes in
-            guard let base = bytes.baseAddress, let found = memchr(base + start, Int32(lineBreak), bytes.count - start)
-            else { return nil }
-            return UnsafeRawPointer(found) - base
-        }
+    private func nextBlock() throws -> ArraySlice<UInt8>? {
+        let isFirst = file.offset == 0
+        let block = try file.next()
+        guard isFirst else { return block.isEmpty ? nil : block[...] }
+        guard !Files.isUTF16(block) else { throw Failure.notUTF8(path) }
+        // Some editors begin a file with a byte order mark.
+        return block.isEmpty ? nil : block.trimmingPrefix([0xef, 0xbb, 0xbf])
     }
 }

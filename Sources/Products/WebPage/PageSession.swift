@@ -44,8 +44,6 @@ final class PageSession: EffectRunner {
         let saved = play.flatMap { try? Script(parsing: $0, nodes: Script.defaultNodes) } ?? linked
         let cluster = PageSession.cluster(nodes: (saved ?? script)?.nodes, seed: link.seed, isLesson: saved != nil)
         stage = Stage(cluster)
-        // A link with a seed promises the same run in every version.
-        if link.seed != nil { stage.boardSetup = [] }
         let setup = Setup(size: size, speed: ClockSpeed(rate: Performance.defaultPace, isAutomatic: true))
         model = Model(setup, ClusterTraits(of: cluster), electsInRealTime: true)
         model.setup.display.mouse = .on
@@ -91,17 +89,13 @@ final class PageSession: EffectRunner {
     }
 
     private static func cluster(nodes: Int?, seed: UInt64?, isLesson: Bool) -> PacedCluster {
-        // A link with a seed promises the same run in every version.
-        let freeTiming: ClusterTiming = seed == nil ? .textbook : .standard
-        let timing: ClusterTiming = isLesson ? .standard : freeTiming
+        let timing: ClusterTiming = isLesson ? .standard : .textbook
         var options = SimulatedCluster.Options(seed: seed ?? timing.seed, latency: timing.latency)
         options.nodes = nodes ?? options.nodes
         // Free play always has the Raft that the lessons teach. A script begins with the defaults, as it does everywhere.
-        var paper = Settings.paper
-        paper.options.backsUpByOne = seed == nil
-        if !isLesson { options.settings = timing.applied(to: paper) }
-        options.restoredSettings = freeTiming.applied(to: paper)
-        options.restoredLatency = freeTiming.latency
+        if !isLesson { options.settings = timing.applied(to: .paper) }
+        options.restoredSettings = ClusterTiming.textbook.applied(to: .paper)
+        options.restoredLatency = ClusterTiming.textbook.latency
         return PacedCluster(options)
     }
 
@@ -181,6 +175,7 @@ final class PageSession: EffectRunner {
     func carryOut(_ effect: SessionEffect) throws(CommandError) {
         switch effect {
         case .freeSeat: throw .phonesInBrowser
+        case .jumpToEndOfTrace: throw CommandError("a browser opens no traces: use raft-tui replay")
         case .quit: update(.done("close the tab to quit; r r starts the cluster again"))
         case .save(let name):
             download(script(named: name, isPinned: true), as: name)

@@ -122,20 +122,6 @@ const script = trimmed([
   ...scene, read(`${here}/Browser/main.js`),
 ].join('\n'))
 
-/** Returns the text that `decodeProgram` in program.js reads. It is a sixteenth shorter than base 64. */
-function encoded(bytes) {
-  const words = Buffer.concat([Buffer.alloc(4), bytes, Buffer.alloc(3 - (bytes.length + 3) % 4)])
-  words.writeUInt32BE(bytes.length)
-  const letters = Buffer.alloc(words.length / 4 * 5)
-  for (let word = 0; word < words.length / 4; word++) {
-    for (let at = 5 * word + 4, number = words.readUInt32BE(4 * word); at >= 5 * word; at--, number = Math.floor(number / 85)) {
-      const code = 0x29 + number % 85
-      letters[at] = code < 0x3c ? code : code + 1
-    }
-  }
-  return letters.toString('latin1')
-}
-
 /** Returns the program in 50 parts, each followed by a piece of the progress bar. */
 function inParts(text) {
   const length = Math.ceil(text.length / 50)
@@ -144,7 +130,7 @@ function inParts(text) {
 }
 
 // Zopfli writes the format of gzip, in 4 % fewer bytes.
-const packed = encoded(execFileSync('zopfli', ['--i1', '-c', program], { maxBuffer: 64 << 20 }))
+const packed = execFileSync('zopfli', ['--i1', '-c', program], { maxBuffer: 64 << 20 }).toString('base64')
 const licences = [
   ['raft-tui', 'LICENSE'], ["Swift's standard library, swift-collections and LLVM's compiler-rt", `${collections}/LICENSE.txt`],
   ['wasi-libc, with parts of musl', '/usr/share/doc/wasi-libc/copyright'],

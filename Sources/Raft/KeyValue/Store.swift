@@ -79,6 +79,9 @@ package struct Store: Hashable, Sendable {
         return page.cut(found)
     }
 
+    /// All keys, in no particular order.
+    package var allKeys: [Bytes] { values.keys.map { $0.bytes } }
+
     /// All keys with their values, in no particular order.
     package var pairs: some Sequence<(key: Bytes, value: Bytes)> {
         values.lazy.map { (key: $0.key.bytes, value: $0.value) }

@@ -78,17 +78,19 @@ package struct LogState: Hashable, Sendable {
         return nil
     }
 
-    /// Whether the log has such an entry; `nil` if only one with unknown content could be it.
-    package func contains(where matches: (ObservedEntry) -> Bool) -> Bool? {
-        var seen: Set<LogIndex> = []
-        for batch in (archive + [Batch(first: firstKnown, entries: known)]).reversed() {
-            for case (let offset, let entry?) in batch.entries.enumerated().reversed() {
-                let index = batch.first.advanced(by: offset)
-                guard term(at: index) == entry.term, seen.insert(index).inserted else { continue }
-                if matches(entry) { return true }
+    /// Whether the log has such an entry after `start`; `nil` if only one with unknown content could be it.
+    package func contains(after start: LogIndex = .zero, where matches: (ObservedEntry) -> Bool) -> Bool? {
+        let first = max(start, base.index).next
+        let firstRecalled = archive.reduce(firstKnown) { min($0, $1.first) }
+        var isAllKnown = firstRecalled <= first || first > last
+        for index in stride(from: last.rawValue, through: max(first, firstRecalled).rawValue, by: -1) {
+            guard let entry = recalledEntry(at: LogIndex(index)) else {
+                isAllKnown = false
+                continue
             }
+            if matches(entry) { return true }
         }
-        return seen.count < base.index.distance(to: last) ? nil : false
+        return isAllKnown ? false : nil
     }
 
     private mutating func addToArchive(_ entries: ArraySlice<ObservedEntry?>, from first: LogIndex) {

@@ -64,7 +64,7 @@ package struct StoreState: Hashable, Sendable {
     package var size: String { isCountExact ? count.of("key", "keys") : count > 0 ? "\(count)+ keys" : "unknown" }
 
     /// All known keys, in no particular order.
-    package var allKeys: [Bytes] { known.pairs.map { $0.key } }
+    package var allKeys: [Bytes] { known.allKeys }
 
     /// The known keys in no particular order; of a very large store, only some.
     package var someKeys: [Bytes] { known.pairs.prefix(StoreState.searchedMax).map { $0.key } }

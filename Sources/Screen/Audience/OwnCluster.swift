@@ -41,7 +41,7 @@ package struct OwnCluster: Sendable {
         return Response(headers: headers, sharedBody: packed)
     }
 
-    /// Most of the page is a compressed program written in 85 letters. Huffman codes alone undo that, in milliseconds.
+    /// Most of the page is a compressed program in base 64. Huffman codes alone undo that, in milliseconds.
     private static func gzip(_ bytes: [UInt8]) -> [UInt8]? {
         var stream = z_stream()
         // 16 more window bits ask for the gzip format.

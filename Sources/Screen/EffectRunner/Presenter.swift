@@ -19,7 +19,7 @@ package struct Presenter {
 
     init(_ script: Script, about subject: Subject, _ performance: Performance) {
         self.subject = subject
-        player = Player(script, performance: performance)
+        player = Player(subject.isRestoring ? script.withBriefTraffic : script, performance: performance)
     }
 
     /// The leader after each line that was played so far, by the line's number.
@@ -48,6 +48,14 @@ package struct Presenter {
     func delay(at now: Instant, rate: Double) -> Int64? {
         guard let wake, rate > 0 else { return nil }
         return Int64(min(max(0, Double((wake - now).nanoseconds) / rate), Presenter.delayMax))
+    }
+
+    /// Returns the time that can pass before the script must look at the cluster again; `nil` unless it restores a run.
+    func skippableTime(at now: Instant) -> Interval? {
+        guard subject.isRestoring, !isOver else { return nil }
+        guard let end = player.endOfSleep else { return .milliseconds(2) }
+        // A longer time would have so many events that a key waits.
+        return min(max(.zero, end - now), .milliseconds(200))
     }
 
     /// The longest delay: twelve days. A longer wait is split into several.
@@ -82,7 +90,8 @@ package struct Presenter {
         var messages = (player.warnings + player.refusals).map { DashboardMessage.refused(CommandError($0)) }
         // The screen shows events in the place of the other lines.
         _ = player.takeLines()
-        var phase: LessonState.Phase = isWaiting ? .waitingForPresenter : .playing(awaiting: player.work ?? "")
+        let work = subject.isRestoring ? "repeating your commands: \(player.percent) %" : player.work ?? ""
+        var phase: LessonState.Phase = isWaiting ? .waitingForPresenter : .playing(awaiting: work)
         switch step {
         case .waiting(let moment): wake = moment
         case .finished(let outcome):

@@ -72,6 +72,12 @@ package struct Stage {
         return [cluster.delay, presenter?.delay(at: cluster.now, rate: rate), fault].compactMap { $0 }.min()
     }
 
+    /// Lets time pass at once while simulated nodes repeat a saved run. Returns false at other times.
+    package func skipWaitOfRestoring() -> Bool {
+        guard let cluster, let time = presenter?.skippableTime(at: cluster.now) else { return false }
+        return cluster.skipAhead(by: time)
+    }
+
     /// Continues with another act. The present one is set aside under this number, or else closed.
     mutating func replace(by act: Act, keepingAs number: Int?) {
         slowdown = 1

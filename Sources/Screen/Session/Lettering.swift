@@ -29,7 +29,8 @@ package struct Lettering {
 
     /// Sets the locale of the C library. ncurses knows the widths of characters only in a UTF-8 locale.
     package static func prepare() -> Lettering {
-        setlocale(LC_ALL, "")
+        // Only the characters follow the locale. Dates in HTTP must stay English.
+        setlocale(LC_CTYPE, "")
         let codeset = String(cString: nl_langinfo(Int32(CODESET)))
         if codeset != "UTF-8", setlocale(LC_CTYPE, "C.UTF-8") == nil { setlocale(LC_CTYPE, "en_US.UTF-8") }
         return Lettering(codeset: codeset) { getenv($0).map { String(cString: $0) } }

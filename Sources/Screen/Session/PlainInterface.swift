@@ -115,7 +115,7 @@ final class PlainInterface: UserInterface {
         case .resumed(let earlier): (plain.earlierVerdict, plain.hasOwnWrite) = (earlier.verdict, earlier.hasOwnWrite)
         case .foundDisks: plain.earlierVerdict = .unknown
         case .key, .action, .pointed, .typed, .silence, .resized, .restarted, .foundMoves, .forgot, .obstacle,
-            .faultControl, .audience, .planned, .task, .skipped:
+            .faultControl, .audience, .planned, .task, .skipped, .jumped:
             break
         }
         return []

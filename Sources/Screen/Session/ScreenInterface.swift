@@ -29,7 +29,8 @@ final class ScreenInterface: UserInterface {
     private let formerPort: Int?
     private let seats: PhoneSeats
     private let replay: Replay?
-    private var isTraceOver = true
+    /// The latest sentence about the place in the trace.
+    private var replayNotice: String? = Replay.end
     /// Whether something has changed since the last drawing.
     private var isStale = true
     private var hasWarnedOfProgress = false
@@ -55,7 +56,7 @@ final class ScreenInterface: UserInterface {
     /// - Parameter asciiReason: Why the terminal shows only ASCII; `nil` if it shows all characters.
     init(for cluster: any RunningCluster, _ options: Session.Options, _ asciiReason: String?) throws {
         savesHistory = options.savesHistory
-        replay = options.replay
+        replay = options.replay?.cluster
         seats = options.seats
         audienceCode = options.audienceCode
         formerPort = options.launch?.resumed?.audiencePort
@@ -136,8 +137,11 @@ final class ScreenInterface: UserInterface {
     func takeInput(_ standardInput: Int16, in situation: InputContext) throws -> [UserInput] {
         var inputs: [UserInput] = []
         if let replay {
-            if replay.isOver, !isTraceOver { inputs.append(.message(.done(Replay.end))) }
-            isTraceOver = replay.isOver
+            let notice = replay.isOver ? Replay.end : replay.progress
+            // An empty one removes the progress, unless a broken property has replaced that.
+            let endsProgress = notice == nil && model.run.notice.text == replayNotice
+            if notice != replayNotice, notice != nil || endsProgress { inputs.append(.message(.done(notice ?? ""))) }
+            replayNotice = notice
         }
         if let status = updateAudience(of: situation.cluster) { inputs.append(.message(.audience(status))) }
         inputs += try takeSignals()

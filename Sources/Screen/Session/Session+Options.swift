@@ -1,5 +1,6 @@
 import Audience
 import ClusterControl
+import Dashboard
 import Lessons
 import LiveCluster
 import Moment
@@ -59,8 +60,8 @@ extension Session {
         package var guest: Guest?
         /// Returns the disks and ports behind a cluster of ``open``; `nil` unless its nodes are real, and in this process.
         package var realNodes: (any RunningCluster) -> LiveCluster? = { _ in nil }
-        /// The cluster of ``open``, if that plays a trace.
-        package var replay: Replay?
+        /// The cluster of ``open``, if that plays a trace, and what the dashboard knows at its end.
+        package var replay: (cluster: Replay, end: TraceEnd)?
         /// Whether the prompt's lines are saved for later sessions.
         package var savesHistory = true
         /// True for lines of text instead of a screen.

@@ -217,6 +217,7 @@ package final class Session: @MainActor EffectRunner {
     /// drawing. Returns what `poll` reports about standard input.
     private func wait() -> Int16 {
         let descriptors = interface.descriptors + [httpServers?.descriptor ?? -1]
+        if stage.skipWaitOfRestoring() { return RealTime.wait(forReadable: descriptors, nanoseconds: 0)[0] }
         if cluster?.holdsTurns == false, .now < busyUntil {
             // During the pause, only the cluster's events are ignored.
             let results = RealTime.wait(forReadable: descriptors, nanoseconds: Session.busyPause)
@@ -240,7 +241,7 @@ package final class Session: @MainActor EffectRunner {
         let deadline = ContinuousClock.now + .seconds(2)
         readEvents()
         while !cluster.isSettled, .now < deadline {
-            RealTime.sleep(nanoseconds: 1_000_000)
+            if !cluster.skipAhead(by: .milliseconds(1)) { RealTime.sleep(nanoseconds: 1_000_000) }
             readEvents()
         }
     }
@@ -322,6 +323,11 @@ package final class Session: @MainActor EffectRunner {
                 throw CommandError("the seat of \(node) is free: select another node")
             }
             update(.done("another phone can take the seat of \(node), with its log"))
+        case .jumpToEndOfTrace:
+            guard let (replay, end) = options.replay else { return }
+            try replay.skipToEnd()
+            update(.jumped(to: end))
+            readEvents()
         case .quit: isOver = true
         case .screen(let effect): try refusing { try interface.carryOut(effect) }
         }

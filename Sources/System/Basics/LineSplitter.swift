@@ -5,6 +5,12 @@ package struct LineSplitter {
         case whole([UInt8])
         /// The first 200 bytes of a line beyond the limit. The rest of it is dropped.
         case tooLong([UInt8])
+
+        package var bytes: [UInt8] {
+            switch self {
+            case .whole(let bytes), .tooLong(let bytes): bytes
+            }
+        }
     }
 
     private let bytesMax: Int

@@ -1,4 +1,4 @@
 #pragma once
 
-// The system's zlib, which unpacks zip archives.
+// The system's zlib, for zip archives and gzip.
 #include <zlib.h>

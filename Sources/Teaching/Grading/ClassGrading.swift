@@ -35,8 +35,7 @@ package struct ClassGrading {
     /// - Parameter version: The program's version. Marks that another version has left in `folder` aren't reused.
     package func grade(with task: ChosenTask, to folder: String, version: String) throws -> [String] {
         let own = [folder, task.name] + (students.map { [$0] } ?? [])
-        let list = try students.map { (path: $0, bytes: try Files.bytes($0, max: Files.textBytesMax)) }
-        let roster = try list.map(roster)
+        let roster = try students.map(roster)
         let grades = try roster.flatMap {
             try GradeImport($0.table, column: column, task: task.script.title ?? name, goals: task.script.goals.count)
         }
@@ -46,21 +45,21 @@ package struct ClassGrading {
         }
         let results = try GradeFolder(folder, for: task)
         let marking = Marking(task: task, programVersion: version, record: "\(folder)/\(GradeFolder.marks)")
-        var book = try GradeBook(files, roster: roster, due: due, by: marking)
-        if let list, !HandedText.isUnicode(list.bytes) {
-            book.warnings.append("\(list.path) was read as Windows-1252: if names look wrong, save it as CSV UTF-8.")
-        }
+        let book = try GradeBook(files, roster: roster, due: due, by: marking)
         let imports = book.imports(grades, in: results)
         let kept = try results.write(book.files.merging(imports.files) { $1 })
         let place = "The table is in \(folder)/grades.csv, and the students' pages are in \(folder)/feedback."
         return book.table + [place] + (imports.sentences + kept).map(Glyph.line)
     }
 
-    private func roster(in path: String, bytes: [UInt8]) throws -> Roster {
+    private func roster(in path: String) throws -> Roster {
+        let noList = Failure("\(path) is not a list of students: save it as CSV, or as text with a name in each line")
+        let bytes = try Files.textBytes(path)
+        guard !ZipArchive.isArchive(bytes) else { throw noList }
+        // The names go back into the course's system, so none may change.
+        guard String(validating: bytes, as: UTF8.self) != nil else { throw Failure.notUTF8(path) }
         let roster = Roster(HandedText.decoded(bytes))
-        guard !ZipArchive.isArchive(bytes), !roster.students.isEmpty else {
-            throw Failure("\(path) is not a list of students: save it as CSV, or as text with a name in each line")
-        }
+        guard !roster.students.isEmpty else { throw noList }
         return roster
     }
 }

@@ -31,10 +31,5 @@ package enum DueTime {
     }
 
     /// Returns the time in this computer's zone.
-    static func text(of date: Date) -> String {
-        var (seconds, time) = (time_t(date.timeIntervalSince1970), tm())
-        localtime_r(&seconds, &time)
-        return formatted(
-            "%04d-%02d-%02d %02d:%02d", [time.tm_year + 1900, time.tm_mon + 1, time.tm_mday, time.tm_hour, time.tm_min])
-    }
+    static func text(of date: Date) -> String { LocalTime.local(Int(date.timeIntervalSince1970), "%F %H:%M") }
 }

@@ -27,9 +27,6 @@ struct GradeBook {
         for (submission, candidates) in zip(files.submissions, candidates) {
             var row = GradeRow(submission, candidates, marks: marks, due: due)
             row.page = GradeBook.pageName(of: submission, besides: &pages)
-            if row.mark.status == .failed, (try? row.file?.contents()).map(HandedText.isUnicode) == false {
-                warnings.append("\(row.path) isn't UTF-8, and was read as Windows-1252.")
-            }
             rows.append(row)
         }
         let undated = rows.count { $0.file != nil && $0.file?.changed == nil }

@@ -44,30 +44,18 @@ enum HandedText {
         }
         guard !name.hasSuffix("_link.html") else { throw Failure("it is a link to a web page: hand in the script") }
         let bytes = try file.contents()
-        let isBinary = Files.inUTF8(bytes).contains(0)
+        let isBinary = bytes.contains(0)
         if let format = (isBinary ? named : nil) ?? formats.first(where: { bytes.starts(with: $0.mark) }) {
             throw Failure("it is \(format.name): \(advice)")
         }
+        guard !Files.isUTF16(bytes) else { throw Failure.notUTF8("it") }
         guard !isBinary else { throw Failure("it is not text: \(advice)") }
         return name.hasSuffix(".html") ? withoutMarkup(decoded(bytes)) : decoded(bytes)
     }
 
-    /// The characters of Windows-1252 from 128 on, as far as they differ from Latin-1.
-    private static let windows = "€?‚ƒ„…†‡ˆ‰Š‹Œ?Ž??‘’“”•–—˜™š›œ?žŸ"
-
-    static func isUnicode(_ bytes: [UInt8]) -> Bool { String(validating: Files.inUTF8(bytes), as: UTF8.self) != nil }
-
-    /// Reads UTF-8 and UTF-16, and any other text as Windows-1252.
+    /// Returns the text without a byte order mark. A byte that isn't UTF-8 becomes U+FFFD.
     static func decoded(_ bytes: [UInt8]) -> String {
-        let text = Files.inUTF8(bytes)
-        if let valid = String(
-            validating: text.starts(with: [0xef, 0xbb, 0xbf]) ? text[3...] : text[...], as: UTF8.self)
-        {
-            return valid
-        }
-        let upper = Array(windows)
-        return String(
-            bytes.map { upper.indices.contains(Int($0) - 128) ? upper[Int($0) - 128] : Character(Unicode.Scalar($0)) })
+        String(decoding: bytes.trimmingPrefix([0xef, 0xbb, 0xbf]), as: UTF8.self)
     }
 
     /// Returns the text that a student has typed into a course's web page.

@@ -145,6 +145,7 @@ package struct Attempt {
 private struct Milestones {
     private let conditions: [Condition]
     private(set) var events: [UInt64?]
+    private var searches = LogSearches()
 
     init(of task: Script) {
         conditions = task.milestones
@@ -154,11 +155,11 @@ private struct Milestones {
     var areMet: [Bool] { events.map { $0 != nil } }
 
     mutating func apply(_ event: Event, _ auditedState: AuditedState) {
+        searches.apply(event)
         // The states of a cluster before its reset don't count.
         if case .began = event.kind { events = conditions.map { _ in nil } }
-        for index in conditions.indices where events[index] == nil {
-            if case .returned = event.kind {} else if conditions[index].isAboutAnswers { continue }
-            if conditions[index].holds(for: auditedState) { events[index] = event.sequence }
+        for index in conditions.indices where events[index] == nil && conditions[index].mayChange(at: event) {
+            if conditions[index].truth(for: auditedState, &searches) == true { events[index] = event.sequence }
         }
     }
 

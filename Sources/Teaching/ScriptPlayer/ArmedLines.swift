@@ -15,19 +15,24 @@ struct ArmedLines {
     private var due: [Line] = []
     /// Whether the nodes have started. No line becomes due before, because the nodes lack their initial state.
     var areServersUp = false
+    private var searches = LogSearches()
 
     var isEmpty: Bool { waiting.isEmpty && due.isEmpty }
 
     mutating func arm(_ command: Command, when condition: Condition) {
+        // The nodes may have been reset while no line was armed.
+        if waiting.isEmpty { searches = LogSearches() }
         waiting.append(Line(condition: condition, command: command))
     }
 
     /// Makes the lines due whose condition is true in `state`.
     mutating func check(_ state: AuditedState, after event: Event? = nil) {
+        if let event { searches.apply(event) }
         guard !waiting.isEmpty, areServersUp else { return }
-        var isAnswer = event == nil
-        if case .returned = event?.kind { isAnswer = true }
-        let met = waiting.filter { (isAnswer || !$0.condition.isAboutAnswers) && $0.condition.holds(for: state) }
+        let met = waiting.filter { line in
+            event.map(line.condition.mayChange) != false && line.condition.truth(for: state, &searches) == true
+        }
+        guard !met.isEmpty else { return }
         waiting.removeAll { met.contains($0) }
         due += met
     }

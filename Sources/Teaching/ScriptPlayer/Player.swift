@@ -136,6 +136,12 @@ package struct Player {
         }
     }
 
+    /// The share of the lines that have begun.
+    package var percent: Int { 100 * index / max(1, script.statements.count) }
+
+    /// `nil` unless the present line is a `sleep`.
+    package var endOfSleep: Instant? { if case .sleeping(let end) = state { end } else { nil } }
+
     package var clusterState: ClusterState { auditedState.clusterState }
 
     /// Processes the cluster's events.

@@ -1,3 +1,5 @@
+import Basics
+
 extension Canvas {
     /// Returns the grid as a picture, in the colours of a theme.
     package func svg(_ theme: Theme = .dark) -> String {
@@ -81,7 +83,7 @@ private enum SVG {
                 hasCellWidth
                 ? "x=\"\(number(left(of: columns)))\" textLength=\"\(number(width))\" lengthAdjust=\"spacingAndGlyphs\""
                 : "x=\"\(number(left(of: columns) + width / 2))\" text-anchor=\"middle\""
-            return "<text y=\"\(baseline)\" \(place)>\(escaped(text))</text>"
+            return "<text y=\"\(baseline)\" \(place)>\(text.inHTML)</text>"
         }
     }
 
@@ -96,10 +98,5 @@ private enum SVG {
     static func number(_ value: Double) -> String {
         let hundredths = Int((value * 100).rounded())
         return "\(hundredths / 100).\(hundredths % 100 < 10 ? "0" : "")\(hundredths % 100)"
-    }
-
-    static func escaped(_ text: String) -> String {
-        let escapes: [Unicode.Scalar: String] = ["&": "&amp;", "<": "&lt;", ">": "&gt;"]
-        return text.unicodeScalars.map { escapes[$0] ?? String($0) }.joined()
     }
 }

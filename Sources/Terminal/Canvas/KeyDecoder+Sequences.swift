@@ -70,16 +70,14 @@ extension KeyDecoder {
         return (.key(.escaped(key)), length + 1)
     }
 
-    /// Decodes a character in UTF-8, or in Latin-1 if it isn't UTF-8.
+    /// Decodes a character in UTF-8. Any other byte becomes U+FFFD, which the user can see and delete.
     private static func character(in text: [UInt8]) -> (Meaning, Int) {
         let first = text[0]
         let length = first < 0xc2 ? 1 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : first < 0xf5 ? 4 : 1
         let rest = text.dropFirst().prefix(length - 1)
-        guard rest.allSatisfy({ $0 & 0xc0 == 0x80 }) else {
-            return (.key(.character(Character(Unicode.Scalar(first)))), 1)
-        }
+        guard first >= 0x80 else { return (Meaning(Key(code: UInt32(first))), 1) }
+        guard rest.allSatisfy(UTF8.isContinuation) else { return (.key(.character("\u{fffd}")), 1) }
         guard text.count >= length else { return (.nothing, 0) }
-        guard length > 1 else { return (Meaning(Key(code: UInt32(first))), 1) }
         let scalar = String(decoding: text[..<length], as: UTF8.self).unicodeScalars.first
         return (Meaning(scalar.map { .character(Character($0)) }), length)
     }

@@ -176,9 +176,8 @@ package struct KeyDecoder: Sendable {
         if hasEscapeActed { return pending.dropFirst().map { .character(Character(Unicode.Scalar($0))) } }
         if isAfterEscape, pending.count == 2 { return [.escape, .character(Character(Unicode.Scalar(pending[1])))] }
         if let key = keyAfterEscape { return [.escaped(key)] }
-        // A lone letter of an older character set, such as Latin-1.
-        guard pending[0] != KeyDecoder.escape else { return [] }
-        return pending.map { .character(Character(Unicode.Scalar($0))) }
+        // What is left is the beginning of a sequence, or of a character.
+        return pending[0] == KeyDecoder.escape ? [] : [.character("\u{fffd}")]
     }
 
     /// Whether these bytes are the rest of an arrow's or a similar key's sequence, whose first byte acted as Esc already.

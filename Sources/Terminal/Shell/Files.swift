@@ -24,34 +24,27 @@ package enum Files {
         return String(cString: resolved)
     }
 
-    /// The text of a file; of standard input for `-`.
-    package static func read(_ path: String) throws -> String {
-        guard let text = String(validating: inUTF8(try bytes(path, max: textBytesMax)), as: UTF8.self) else {
-            throw Failure("\(path) is not UTF-8 text: save it as UTF-8")
-        }
+    /// Returns the text of a file; of standard input for `-`. A byte that isn't UTF-8 becomes U+FFFD.
+    package static func read(_ path: String) throws -> String { String(decoding: try textBytes(path), as: UTF8.self) }
+
+    /// The same for a file in which no character may be replaced. A byte order mark stays.
+    package static func readExactly(_ path: String) throws -> String {
+        guard let text = String(validating: try textBytes(path), as: UTF8.self) else { throw Failure.notUTF8(path) }
         return text
     }
 
-    /// Returns a text in UTF-8, if it is in UTF-16: some editors and PowerShell save it so.
-    package static func inUTF8(_ bytes: [UInt8]) -> [UInt8] {
-        guard let isLittle = isLittleEndianUTF16(bytes) else { return bytes }
-        let units = stride(from: 0, to: bytes.count - 1, by: 2).map { index -> UInt16 in
-            let (one, two) = (UInt16(bytes[index]), UInt16(bytes[index + 1]))
-            return isLittle ? two << 8 | one : one << 8 | two
-        }
-        return Array(String(decoding: units.drop { $0 == 0xfeff }, as: UTF16.self).utf8)
+    /// Returns the bytes of a text file, unless it is in UTF-16.
+    package static func textBytes(_ path: String) throws -> [UInt8] {
+        let bytes = try bytes(path, max: textBytesMax)
+        guard !isUTF16(bytes) else { throw Failure.notUTF8(path) }
+        return bytes
     }
 
-    /// Whether a text in UTF-16 has the lower byte first; `nil` if the text is not in UTF-16.
-    package static func isLittleEndianUTF16(_ bytes: [UInt8]) -> Bool? {
-        guard bytes.count >= 2 else { return nil }
-        switch (bytes[0], bytes[1]) {
-        case (0, 0): return nil
-        // Without a mark at its beginning, every other byte of a text with mostly ASCII is zero.
-        case (0xff, 0xfe), (_, 0): return true
-        case (0xfe, 0xff), (0, _): return false
-        default: return nil
-        }
+    /// Whether a file begins as PowerShell and some editors save it: with the mark of UTF-16, or a letter of two bytes.
+    package static func isUTF16(_ beginning: [UInt8]) -> Bool {
+        guard beginning.count >= 2 else { return false }
+        let hasMark = beginning.starts(with: [0xff, 0xfe]) || beginning.starts(with: [0xfe, 0xff])
+        return hasMark || (beginning[0] == 0) != (beginning[1] == 0)
     }
 
     /// The bytes of a file; of standard input for `-`.
@@ -151,6 +144,13 @@ package enum Files {
             _ = ftruncate(file, start + off_t(written.lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 } ?? 0))
             throw error
         }
+    }
+}
+
+extension Failure {
+    /// The one message about encodings.
+    package static func notUTF8(_ name: String) -> Failure {
+        Failure("\(name == "-" ? "standard input" : name) is not UTF-8 text: save it as UTF-8")
     }
 }
 

@@ -33,8 +33,7 @@ package struct ResultJournal<Record: Codable>: Sendable {
         var last: UInt8 = 0
         let end = lseek(file, 0, SEEK_END)
         let isWhole = end <= 0 || pread(file, &last, 1, end - 1) == 1 && last == newline
-        let encoder = JSONEncoder()
-        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+        let encoder = JSONEncoder.sorted()
         let line = (isWhole ? [] : [newline]) + Array(try encoder.encode(record)) + [newline]
         do { try Files.append(lines: line, to: file) } catch { throw WriteError(path: path, cause: error) }
     }

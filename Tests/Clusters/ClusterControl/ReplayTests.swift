@@ -24,6 +24,19 @@ struct ReplayTests {
         #expect(replay.clock.rate == 0.01)
     }
 
+    @Test("a long way through a trace comes in batches, shows its progress, and ends at Space")
+    func longWay() throws {
+        let events = (1...9_000).map { Event(at: .zero + .seconds($0), sequence: UInt64($0), kind: .load(nil)) }
+        let replay = Replay(events, stoppingAt: 9_000, speed: 1e-9)
+        #expect(replay.takeEvents().last?.sequence == 2_000 && replay.now == .zero + .seconds(2_000))
+        #expect(replay.progress?.contains("event 2000 of 9000") == true)
+        _ = try replay.perform(.thaw, given: ClusterState())
+        #expect(replay.takeEvents().allSatisfy { $0.sequence == 2_000 } && replay.progress == nil)
+        try replay.skipToEnd()
+        #expect(replay.takeEvents() == [Event(at: events[8_999].at, sequence: 9_000, kind: .clock(rate: 0))])
+        #expect(throws: CommandError.self) { try replay.skipToEnd() }
+    }
+
     @Test("a replay can step through a trace by one or more events, go to its end and start again")
     func steps() throws {
         #expect(told() == [1, 2, 3])

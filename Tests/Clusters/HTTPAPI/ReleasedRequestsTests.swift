@@ -6,9 +6,9 @@ import Testing
 @Suite(.ownThreads, .serving, .timeLimit(.minutes(1))) struct ReleasedRequestsTests {
     private let site = Site.current
 
-    @Test("requests of a released version have the same status, and at least the same fields", arguments: Released.all)
-    func requests(version: Released) async throws {
-        for line in try version.lines("requests") {
+    @Test("requests of a released version have the same status, and at least the same fields")
+    func requests() async throws {
+        for line in try Released.latest.lines("requests") {
             // A line can begin with headers: `Name: value | PUT /kv/x 1 -> 200 ok`.
             var headers = line.components(separatedBy: " | ")
             let parts = headers.removeLast().components(separatedBy: " -> ")
@@ -22,9 +22,9 @@ import Testing
         }
     }
 
-    @Test("every metric of a released version is still there", arguments: Released.all)
-    func metrics(version: Released) async throws {
+    @Test("every metric of a released version is still there")
+    func metrics() async throws {
         let text = try await site.ask("GET", "/metrics").text
-        for name in try version.lines("metrics") { #expect(text.contains("# TYPE \(name) "), "\(name)") }
+        for name in try Released.latest.lines("metrics") { #expect(text.contains("# TYPE \(name) "), "\(name)") }
     }
 }

@@ -198,21 +198,29 @@ import Testing
         #expect(
             try await site.ask("GET", "/status").text == """
                 {
-                  "applied": 39,
-                  "commit": 40,
-                  "faults": ["cut 1>2"],
-                  "founding": "2a",
-                  "keys": 0,
-                  "last": 42,
-                  "leader": 1,
-                  "leader_address": "127.0.0.1:8001",
-                  "members": [1,2,3],
-                  "node": 1,
-                  "role": "leader",
-                  "snapshot": 32,
-                  "term": 3,
-                  "undo": ["heal 1>2"],
-                  "voter": true
+                  "applied" : 39,
+                  "commit" : 40,
+                  "faults" : [
+                    "cut 1>2"
+                  ],
+                  "founding" : "2a",
+                  "keys" : 0,
+                  "last" : 42,
+                  "leader" : 1,
+                  "leader_address" : "127.0.0.1:8001",
+                  "members" : [
+                    1,
+                    2,
+                    3
+                  ],
+                  "node" : 1,
+                  "role" : "leader",
+                  "snapshot" : 32,
+                  "term" : 3,
+                  "undo" : [
+                    "heal 1>2"
+                  ],
+                  "voter" : true
                 }
 
                 """)
@@ -222,8 +230,8 @@ import Testing
     func halted() async throws {
         site.node.halt("its disk was replaced")
         let status = try await site.ask("GET", "/status").text
-        #expect(status.contains(#""role": "halted""#) && status.contains(#""voter": false"#))
-        #expect(status.contains(#""halted": "its disk was replaced""#))
+        #expect(status.contains(#""role" : "halted""#) && status.contains(#""voter" : false"#))
+        #expect(status.contains(#""halted" : "its disk was replaced""#))
         let metrics = try await site.ask("GET", "/metrics").text
         for line in ["raft_halted 1", "raft_is_voter 0", "raft_is_leader 0"] { #expect(metrics.contains(line + "\n")) }
     }

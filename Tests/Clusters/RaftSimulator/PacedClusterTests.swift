@@ -46,6 +46,17 @@ final class PacedClusterTests {
         _ = try cluster.perform(.client(write), given: clusterState(of: events))
     }
 
+    @Test("while its disks open, a slow cluster waits instead of spinning, and can skip that time")
+    func disks() {
+        let cluster = PacedCluster(SimulatedCluster.Options(speed: 1e-9))
+        cluster.start()
+        _ = cluster.takeEvents()
+        #expect(!cluster.isSettled && cluster.delay ?? 0 > 0)
+        #expect(cluster.skipAhead(by: .milliseconds(50)))
+        _ = cluster.takeEvents()
+        #expect(cluster.isSettled)
+    }
+
     @Test("a paced cluster emits its events in order, and never ahead of its clock")
     func passes() throws {
         cluster.start()

@@ -17,12 +17,10 @@ struct SimulationRunTests {
         }
     }
 
-    @Test("later seeds also use setnx, with both of its answers, and earlier ones never do", .long)
+    @Test("clients also use setnx, with both of its answers", .long)
     func setIfAbsent() {
-        let last = FaultProfile.lastSeedWithoutSetIfAbsent
-        #expect((1...last).allSatisfy { FaultProfile(seed: $0).writesIfAbsent == 0 })
         var answers: Set<String> = []
-        for seed in Effort.rounds(8, thorough: 200).map({ last + $0 }) {
+        for seed in Effort.rounds(8, thorough: 200) {
             var run = SimulationRun(seed: seed, nodes: 3, duration: .seconds(8), keepsEvents: true)
             #expect(run.run() == .passed, "seed \(seed)")
             var calls: Set<UInt64> = []

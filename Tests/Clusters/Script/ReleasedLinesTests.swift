@@ -15,9 +15,9 @@ struct ReleasedLinesTests {
         for line in lines { #expect(throws: Never.self, "\(line)") { try Script(parsing: line, nodes: nil) } }
     }
 
-    @Test("every line that a released version's prompt accepts still has a meaning", arguments: Released.all)
-    func prompt(version: Released) throws {
-        for line in try version.lines("prompt-lines") {
+    @Test("every line that a released version's prompt accepts still has a meaning")
+    func prompt() throws {
+        for line in try Released.latest.lines("prompt-lines") {
             #expect(try PromptLine(parsing: line, nodes: 5) != nil, "\(line)")
         }
     }

@@ -188,6 +188,9 @@ struct DashboardInTmux {
         try tmux.type("x", until: "can't be changed")
         try tmux.type("rr")
         try tmux.wait("the beginning") { !$0.contains("NOT SAFE") && $0.contains("term 0") }
+        try tmux.press("End", until: "End of the trace")
+        try tmux.wait("the violation at the end") { $0.contains("NOT SAFE") && $0.contains("FROZEN") }
+        try tmux.type("rr", until: "term 0")
         try tmux.type("]]]] ")
         try tmux.wait("the end") { $0.contains("NOT SAFE") && $0.contains("FROZEN") }
         try tmux.type("q", until: "status 0")

@@ -51,16 +51,26 @@ struct GradingTests {
     func fence(list: String) { #expect(Roster(list).students.map(\.name) == ["Ann Ash", "Bob Birch"]) }
 
     @Test(
-        "a script that misses its task's story keeps its points, but isn't imported, and a guessed encoding is named",
+        "a script that misses its task's story keeps its points, but isn't imported, and neither is a file in UTF-16",
         .long)
     func toCheck() throws {
         try write(texts: ["in/Ann Ash.raft": Self.wrong, "in/Bob Birch.raft": Self.right])
         try write(texts: ["in/3/a.raft": "kil 4", "in/3/b.docx": "PK\u{3}\u{4}\0"])
-        try write(["list.csv": Data("Name,ID\nAnn Ash,1\nBob Birch,2\n".utf8 + [0xa3] + "ukasz,3\n".utf8)])
+        try write(["in/Cy Cedar.raft": try #require(Self.right.data(using: .utf16))])
+        try write(texts: ["list.csv": "Name,ID\nAnn Ash,1\nBob Birch,2\nŁukasz,3\nCy Cedar,4\n"])
         let (rows, output) = try grade("in", "--students", directory.path + "/list.csv")
-        #expect(rows["Ann Ash"] == "4 failed" && output.contains("(not imported)") && output.contains("Windows-1252"))
         #expect(
-            try Files.read(directory.path + "/out/import.csv").contains("Ann Ash,1,\r\nBob Birch,2,7\r\n£ukasz,3,\r\n"))
+            rows["Ann Ash"] == "4 failed" && output.contains("(not imported)") && output.contains("save it as UTF-8"))
+        let imported = try Files.read(directory.path + "/out/import.csv")
+        #expect(imported.contains("Ann Ash,1,\r\nBob Birch,2,7\r\nŁukasz,3,\r\nCy Cedar,4,\r\n"))
+    }
+
+    @Test("a class list that isn't UTF-8 is refused, so that no name changes")
+    func listInCodePage() throws {
+        try write(["in/a.raft": Data(), "list.csv": Data("Name,ID\n".utf8 + [0xa3] + "ukasz,3\n".utf8)])
+        let arguments = ["grade", "two-down", directory.path + "/in", "--to", directory.path + "/out"]
+        let ending = try Program.run(arguments + ["--students", directory.path + "/list.csv"], status: 2)
+        #expect(ending.errors.contains("list.csv is not UTF-8 text: save it as UTF-8"))
     }
 
     @Test(
@@ -85,7 +95,7 @@ struct GradingTests {
             rows == [
                 "right": "7 passed", "wrong": "4 failed", "empty": "0 empty", "windows": "7 passed", "typo": "0 failed",
                 "endless": "0 failed", "'=1+1": "7 passed", "two": "7 passed", "word": "0 unreadable",
-                "other": "2 failed", "deep": "0 failed", "wide": "7 passed", "latin": "7 passed",
+                "other": "2 failed", "deep": "0 failed", "wide": "0 unreadable", "latin": "7 passed",
             ])
         #expect(output.contains("Word") && output.contains("two-leaders") && !output.contains("earlier"))
         #expect(try Files.read("\(directory.path)/out/feedback/wrong.txt").contains("n5 is a"))
@@ -299,13 +309,16 @@ struct GradingTests {
         }
     }
 
-    @Test(
-        "names in Windows' code pages are read",
-        arguments: [
-            ([0x47, 0x72, 0x6f, 0xe1], "Groß"), ([0x4a, 0x6f, 0xc6, 0x6f], "João"),
-            ([0x88, 0xa2, 0xa0, 0xad], "Иван"),
-        ] as [([UInt8], String)])
-    func codePages(bytes: [UInt8], name: String) { #expect(CodePage(for: [bytes]).decoded(bytes) == name) }
+    @Test("names in a zip archive stay distinct if they aren't UTF-8")
+    func namesInCodePage() throws {
+        func name(with byte: UInt8) throws -> String? {
+            var writer = ZipWriter()
+            writer.add(#"d\M?ller"#, contents: [])
+            let archive = writer.bytes.replacing("M?l".utf8, with: [0x4d, byte, 0x6c])
+            return try ZipArchive(Data(archive)).members.first?.name
+        }
+        #expect(try [name(with: 0x81), name(with: 0x94)] == [#"d/M\x81ller"#, #"d/M\x94ller"#])
+    }
 
     @Test("a damaged archive is refused or read, and never yields more than it has declared")
     func damage() throws {

@@ -125,12 +125,12 @@ import Testing
     }
 
     @Test(
-        "why --json has every field of a released version, with the same type", .long, arguments: Released.withHomework)
-    func whyFields(version: Released) throws {
-        let lines = try version.lines("why-fields").map { $0.components(separatedBy: ": ") }
+        "why --json has every field of a released version, with the same type", .long)
+    func whyFields() throws {
+        let lines = try Released.latest.lines("why-fields").map { $0.components(separatedBy: ": ") }
         for (logs, lines) in Dictionary(grouping: lines, by: \.[0]) {
             let output = try Program.run([
-                "why", "--json", "\(version.directory)/../../Integrations/EtcdLogs/EndToEnd/\(logs)",
+                "why", "--json", "\(Released.latest.directory)/../../Integrations/EtcdLogs/EndToEnd/\(logs)",
             ]).output
             let fields = try JSONDecoder().decode(Fields.self, from: Data(output.utf8)).all
             for line in lines { #expect(fields.contains(line[1]), "\(logs) lacks \(line[1]): \(output)") }

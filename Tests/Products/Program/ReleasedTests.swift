@@ -92,18 +92,18 @@ import Testing
     }
 
     @Test(
-        "every subcommand and option of a released version is still there", arguments: Effort.sample(of: Released.all))
-    func options(version: Released) throws {
-        let options = try version.lines("options").map { $0.split(separator: " ").map(String.init) }
+        "every subcommand and option of a released version is still there")
+    func options() throws {
+        let options = try Released.latest.lines("options").map { $0.split(separator: " ").map(String.init) }
         for (subcommand, options) in Dictionary(grouping: options, by: \.[0]) {
             let help = try Program.run([subcommand, "--help"]).output
             for option in options { #expect(help.contains(option[1]), "\(subcommand) \(option[1])") }
         }
     }
 
-    @Test("every key of a released version is still there", arguments: Released.all)
-    func keys(version: Released) throws {
+    @Test("every key of a released version is still there")
+    func keys() throws {
         let help = try Program.run(["help", "keys"]).output.split(separator: "\n")
-        for key in try version.lines("keys") { #expect(help.contains { $0.hasPrefix("  \(key) ") }, "\(key)") }
+        for key in try Released.latest.lines("keys") { #expect(help.contains { $0.hasPrefix("  \(key) ") }, "\(key)") }
     }
 }

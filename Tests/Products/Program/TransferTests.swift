@@ -23,7 +23,7 @@ struct TransferTests {
                     "$2" "$3" ${#4}; printf %s "$4"; } >&3
                 cat <&3
             } 2> errors
-            role() { ask $1 GET /status | sed -n 's/.*"role": "\\(.*\\)".*/\\1/p'; }
+            role() { ask $1 GET /status | sed -n 's/.*"role" : "\\(.*\\)".*/\\1/p'; }
             find_leader() { for leader in 1 2; do [ "$(role $leader)" = leader ] && return; done; return 1; }
             # A slow disk can cost a leader its place, so a client sends a write until it is acknowledged.
             put() { find_leader && ask $leader PUT /kv/$1 "$2" > answer && grep -q '^HTTP/1.1 200' answer; }
@@ -39,7 +39,7 @@ struct TransferTests {
             value=$(head -c 900000 /dev/zero | tr '\\0' v)
             for n in {1..50}; do until_so 'put k$n "$n$value"'; done
             for n in 1 2; do
-                until_so "put more; ask $n GET /status | grep -Eq 'snapshot.: ([3-9][0-9]|[0-9]{3})'"
+                until_so "put more; ask $n GET /status | grep -Eq 'snapshot. : ([3-9][0-9]|[0-9]{3})'"
             done
             start 3
             until_so 'compgen -G "n3/snapshot.received-*" > found'

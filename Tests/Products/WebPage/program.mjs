@@ -11,7 +11,7 @@ const native = (...words) => spawnSync(process.argv[2], words, { encoding: 'utf8
 const scriptsIn = folder => readdirSync(folder).filter(name => /^[^.]+\.raft$/.test(name)).map(name => `${folder}/${name}`)
 const scripts = scriptsIn('Tests/Clusters/Script/Scripts'), lessons = scriptsIn('Sources/Teaching/Lessons/Scripts')
 
-await test('the file stays under 4.2 MB', () => assert(statSync('raft-tui.html').size < 4.2e6))
+await test('the file stays under 5 MB', () => assert(statSync('raft-tui.html').size < 5e6))
 
 const program = await newProgram()
 for (const file of [...scripts, ...lessons]) {
@@ -84,7 +84,7 @@ await test("every way into free play has the paper's Raft", async () => {
       dashboard.press(key)
     }
     assert.match(dashboard.look(), /prevote +off[^]*checkquorum +off[^]*stay-candidate +on/, link + keys)
-    assert.match(dashboard.look(), link.includes('seed=') ? /back-by-one +off/ : /back-by-one +on/, link + keys)
+    assert.match(dashboard.look(), /back-by-one +on/, link + keys)
   }
 })
 

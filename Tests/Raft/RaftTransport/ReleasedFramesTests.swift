@@ -6,15 +6,12 @@ import Testing
 
 @testable import RaftTransport
 
-/// Frames that were recorded between nodes of released versions. Wire version 11 has them all, in the same form.
+/// The frames that nodes of the latest release send to each other.
 struct ReleasedFramesTests {
     private var frames: [String: Frame] = [:]
 
     init() throws {
-        let prefixes: [(Released, String)] = [
-            (.fourth, ""), (.fifth, "8-"), (.sixth, "9-"), (.ninth, "10-"), (.tenth, "11-"),
-        ]
-        for line in try prefixes.flatMap({ version, prefix in try version.lines("frames").map { prefix + $0 } }) {
+        for line in try Released.latest.lines("frames") {
             let words = line.split(separator: " ")
             let digits: [Int] = words[1].compactMap { $0.hexDigitValue }
             var buffer = ByteBuffer()
@@ -100,41 +97,18 @@ struct ReleasedFramesTests {
         expect("read-index-response", .readIndexResponse(ReadIndexResponse(context: context, index: LogIndex(4))))
     }
 
-    @Test("the frames that version 8 has added have the same meaning")
-    func version8() {
-        guard case .hello(let hello)? = frames["8-hello"], case .version(8)? = frames["8-version"],
-            case .firstMembers? = frames["8-first-members"]
+    @Test("the frames about versions, disks and first members have the same meaning")
+    func disks() {
+        guard case .version(11)? = frames["version"], case .firstMembers? = frames["first-members"],
+            case .welcome(let welcome)? = frames["welcome-with-name"],
+            case .knownLogs(let stamp)? = frames["known-logs"],
+            case .addressee(let addressee)? = frames["addressee"]
         else {
             Issue.record("a frame has the wrong kind: \(frames)")
             return
         }
-        #expect(hello.latestVersion == 8 && hello.call == 1)
-    }
-
-    @Test("a welcome of version 9 may have a host name")
-    func version9() {
-        guard case .version(9)? = frames["9-version"], case .welcome(let welcome)? = frames["9-welcome"] else {
-            Issue.record("a frame has the wrong kind: \(frames)")
-            return
-        }
         #expect(welcome.httpAddress == "node-2:19802")
-    }
-
-    @Test("the known logs of version 10 have the same meaning")
-    func version10() {
-        guard case .version(10)? = frames["10-version"], case .knownLogs(let stamp)? = frames["10-known-logs"] else {
-            Issue.record("a frame has the wrong kind: \(frames)")
-            return
-        }
         #expect(stamp == KnownLogs.Stamp(KnownLogs(Configuration(count: 2).members), voters: [1, 2]))
-    }
-
-    @Test("the addressee of version 11 has the same meaning")
-    func version11() {
-        guard case .version(11)? = frames["11-version"], case .addressee(let addressee)? = frames["11-addressee"] else {
-            Issue.record("a frame has the wrong kind: \(frames)")
-            return
-        }
         #expect(addressee == Incarnation.first)
     }
 }

@@ -87,7 +87,7 @@ struct ScoreTests {
         session.type("n", every: 1)
         #expect(session.model.moment.isAsking && session.progress == ["visit 1 test-clients step 3"])
         session.type("n", every: 1)
-        #expect(session.progress.contains("test-clients attempt 1 question 1 skipped"))
+        #expect(session.progress == ["visit 1 test-clients step 3", "test-clients attempt 1 question 1 skipped"])
     }
 
     @Test("the smallest window shows all choices of each question", .long, arguments: Course.tests)

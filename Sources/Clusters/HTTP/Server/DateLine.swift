@@ -15,14 +15,5 @@ final class DateLine: Sendable {
     }
 
     /// The text of a time in seconds since 1970.
-    static func text(of second: time_t) -> String {
-        let days = ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"]
-        let months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"]
-        var (second, parts) = (second, tm())
-        gmtime_r(&second, &parts)
-        func two(_ number: Int32) -> String { (number < 10 ? "0" : "") + String(number) }
-        let date = "\(two(parts.tm_mday)) \(months[Int(parts.tm_mon)]) \(parts.tm_year + 1900)"
-        let clock = "\(two(parts.tm_hour)):\(two(parts.tm_min)):\(two(parts.tm_sec))"
-        return "\(days[Int(parts.tm_wday)]), \(date) \(clock) GMT"
-    }
+    static func text(of second: time_t) -> String { LocalTime.utc(Int(second), "%a, %d %b %Y %H:%M:%S GMT") }
 }

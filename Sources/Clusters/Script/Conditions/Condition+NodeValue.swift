@@ -45,7 +45,7 @@ extension Condition {
 extension Condition.NodeValue {
     func isTrue(of node: NodeState) -> Bool {
         switch self {
-        case .log(let terms): node.log.terms == terms
+        case .log(let terms): node.log.base.index.distance(to: node.log.last) == terms.count && node.log.terms == terms
         case .vote(let candidate): node.vote == candidate
         case .members(let voters): node.votingMembers == voters
         }

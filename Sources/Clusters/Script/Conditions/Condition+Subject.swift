@@ -68,14 +68,14 @@ extension NodeState {
 extension LogState {
     /// Whether an entry is a `set` or a `setnx` of `key` to `value`; `nil` if only an entry with unknown content could be.
     /// The log doesn't say whether a `setnx` has won.
-    func writes(_ value: Bytes, to key: Bytes) -> Bool? {
+    func writes(_ value: Bytes, to key: Bytes, after start: LogIndex = .zero) -> Bool? {
         // The entries of etcd and of the user's own nodes are known only by texts like these.
         let texts = ["put", "set"].map {
             ObservedEntry.Content.text("\($0) \(Word.quoted(key)) \(Word.quoted(value))")
         }
         let whole: [Operation] = [.set(key: key, value: value), .setIfAbsent(key: key, value: value)]
         let operations = whole + whole.map { $0.abridged }
-        return contains { entry in
+        return contains(after: start) { entry in
             entry.command.map { operations.contains($0.operation) } ?? texts.contains(entry.content)
         }
     }

@@ -80,6 +80,12 @@ extension Condition {
 
     /// Evaluates the condition. Returns `nil` if the events don't decide it: neither the condition nor its negation holds.
     package func truth(for auditedState: AuditedState) -> Bool? {
+        var searches = LogSearches()
+        return truth(for: auditedState, &searches)
+    }
+
+    /// The same for a caller that asks again and again.
+    package func truth(for auditedState: AuditedState, _ searches: inout LogSearches) -> Bool? {
         let clusterState = auditedState.clusterState
         switch self {
         case .leader: return clusterState.leader != nil
@@ -92,7 +98,10 @@ extension Condition {
         case .node(let subject, let isEqual, let value):
             return subject.holds(in: clusterState, isEqual, value.isTrue)
         case .key(let key, let isEqual, let value, let store, let subject):
-            let answers = Condition.nodes(subject, in: clusterState).map { store.has(key, value, on: $0) }
+            let answers = Condition.nodes(subject, in: clusterState).map { node in
+                store == .entry
+                    ? searches.finds(value, for: key, on: node, auditedState.audit) : store.has(key, value, on: node)
+            }
             return answers.contains(isEqual) ? true : answers.contains(nil) ? nil : false
         case .message(let link):
             return clusterState.inFlight.all.contains {
@@ -127,11 +136,11 @@ extension Condition {
             return auditedState.audit.isMidway || clients.undecided > 0 ? nil : true
         case .violation(.linearizability): return Condition.not(.linearizable).truth(for: auditedState)
         case .violation(let property): return auditedState.audit.safety.findings.contains { $0.property == property }
-        case .not(let condition): return condition.truth(for: auditedState).map { !$0 }
+        case .not(let condition): return condition.truth(for: auditedState, &searches).map { !$0 }
         case .and(let one, let other):
-            let first = one.truth(for: auditedState)
+            let first = one.truth(for: auditedState, &searches)
             guard first != false else { return false }
-            let second = other.truth(for: auditedState)
+            let second = other.truth(for: auditedState, &searches)
             return first == true || second == false ? second : nil
         }
     }
@@ -142,8 +151,29 @@ extension Condition {
         return isTrue ? "yes: \(self)" : "no: \(actual(for: auditedState))"
     }
 
-    /// Whether only clients' results can change the condition, so it needn't be evaluated after other events.
-    package var isAboutAnswers: Bool {
+    /// False if the condition is the same after this event as before it.
+    package func mayChange(at event: Event) -> Bool {
+        switch event.kind {
+        case .returned: true
+        case .sent, .delivered, .lost, .called, .attempted: seesMessages
+        default: !isAboutAnswers
+        }
+    }
+
+    /// Whether a message can change the condition. The audit checks messages, too.
+    private var seesMessages: Bool {
+        switch self {
+        case .message, .safe, .violation: !isAboutAnswers
+        case .not(let condition): condition.seesMessages
+        case .and(let one, let other): one.seesMessages || other.seesMessages
+        case .leader, .leads, .role, .number, .node, .key, .progress, .cut, .converged, .stale, .linearizable, .result,
+            .answered, .acknowledged:
+            false
+        }
+    }
+
+    /// Whether only clients' results can change the condition.
+    private var isAboutAnswers: Bool {
         switch self {
         case .stale, .linearizable, .violation(.linearizability), .result, .answered, .acknowledged: true
         case .not(let condition): condition.isAboutAnswers

@@ -64,12 +64,9 @@ package struct LogTime: Hashable, Sendable {
 
     /// Returns the number of days since 1970-01-01 in the Gregorian calendar.
     static func day(_ year: Int, _ month: Int, _ day: Int) -> Int {
-        // The year begins in March, so that the leap day is its last.
-        let year = month <= 2 ? year - 1 : year
-        let era = (year >= 0 ? year : year - 399) / 400
-        let yearOfEra = year - era * 400
-        let dayOfYear = (153 * (month > 2 ? month - 3 : month + 9) + 2) / 5 + day - 1
-        return era * 146_097 + yearOfEra * 365 + yearOfEra / 4 - yearOfEra / 100 + dayOfYear - 719_468
+        var parts = tm()
+        (parts.tm_year, parts.tm_mon, parts.tm_mday) = (Int32(year - 1_900), Int32(month - 1), Int32(day))
+        return Int(timegm(&parts)) / 86_400
     }
 
     static func date(ofDay day: Int) -> (year: Int, month: Int, day: Int) {

@@ -1,7 +1,7 @@
 /// The timelines of one cluster's members, on a common clock.
 struct ClusterLogs: Sendable {
     private(set) var timelines: [MemberTimeline]
-    /// The lines whose writer isn't known.
+    /// The lines whose writer isn't known, in order.
     private(set) var unsigned: [LogLine]
     /// All members' news, in order.
     private(set) var news: [LogLine] = []
@@ -34,7 +34,7 @@ struct ClusterLogs: Sendable {
 
     private init(_ timelines: [MemberTimeline], unsigned: [LogLine]) {
         self.timelines = timelines.sorted { $0.id < $1.id }
-        self.unsigned = unsigned
+        self.unsigned = unsigned.sorted { $0.isBefore($1) }
         let offsets = self.timelines.clockOffsets
         for index in self.timelines.indices {
             for line in self.timelines[index].lines.indices {

@@ -1,3 +1,5 @@
+import Basics
+
 /// A recognised line, with its place.
 struct LogLine: Sendable {
     var event: EtcdEvent
@@ -24,6 +26,14 @@ struct LogLine: Sendable {
     var knownTime: LogTime? { time.precision == .none ? nil : time }
 
     func isBefore(_ other: LogLine) -> Bool { (moment, order) < (other.moment, other.order) }
+}
+
+extension [LogLine] {
+    /// Returns the lines between two moments. The lines must be in the order of their moments.
+    func between(_ start: Double, _ end: Double) -> ArraySlice<LogLine> {
+        let first = indices.partitionPoint { self[$0].moment >= start }
+        return self[first..<(first..<count).partitionPoint { self[$0].moment > end }]
+    }
 }
 
 /// Lines in limited memory. Of those that repeat each other between two elections, only the first, the last and the one

@@ -27,6 +27,8 @@ struct MemberTimeline: Sendable {
     /// The lines that are worth telling: without the old changes that a start reads again, and the failed connections
     /// of a process that ends.
     private(set) var news: [LogLine] = []
+    /// The starts among them whose time is known.
+    private var starts: [LogLine] = []
 
     /// The time for which a probe can repeat an old failure.
     private static let probeDelay = 10.0
@@ -37,14 +39,10 @@ struct MemberTimeline: Sendable {
     var hasID: Bool { !id.hasPrefix("?") }
 
     /// Returns the news between two moments.
-    func news(from start: Double, to end: Double) -> ArraySlice<LogLine> {
-        var range = news.indices
-        while !range.isEmpty {
-            let middle = (range.lowerBound + range.upperBound) / 2
-            range = news[middle].moment < start ? middle + 1..<range.upperBound : range.lowerBound..<middle
-        }
-        return news[range.lowerBound...].prefix { $0.moment <= end }
-    }
+    func news(from start: Double, to end: Double) -> ArraySlice<LogLine> { news.between(start, end) }
+
+    /// Returns the first start from this moment on.
+    func start(from moment: Double) -> LogLine? { starts.between(moment, .infinity).first }
 
     /// The last start after which the member names the leader of an earlier term. Terms never decrease, unless the
     /// cluster was created again or restored (paper, §5.1).
@@ -124,6 +122,7 @@ struct MemberTimeline: Sendable {
             default: break
             }
             news.append(line)
+            if line.event.isStart, line.knownTime != nil { starts.append(line) }
         }
     }
 }

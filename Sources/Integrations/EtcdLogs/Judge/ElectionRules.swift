@@ -104,11 +104,7 @@ struct ElectionRules {
     private var restart: [Fit] {
         guard stop.isEmpty else { return [] }
         let since = election.earlier?.moment ?? loss - ElectionRules.reach
-        guard let lines = logs[old]?.news(from: since, to: .infinity),
-            let start = lines.first(where: { $0.event.isStart && $0.knownTime != nil })
-        else {
-            return []
-        }
+        guard let timeline = logs[old], let start = timeline.start(from: since) else { return [] }
         if start.moment <= moment {
             let cause: ElectionCause = old == election.leader ? .restart : .processEnded
             let starts = others.filter { $0.event.isStart && $0.moment <= moment }
@@ -117,7 +113,9 @@ struct ElectionRules {
                 + (starts.isEmpty ? "" : ", like those of other members")
             return fit(cause, text, .journal, .stated, [start] + starts)
         }
-        let hasRunOn = lines.contains { $0.moment > moment && $0.isBefore(start) }
+        let hasRunOn = timeline.news(from: max(since, moment), to: start.moment).contains {
+            $0.moment > moment && $0.isBefore(start)
+        }
         return fit(
             .processEnded, "the process or the machine of @ ended, and came back later", .kernel, .likely,
             hasRunOn ? [] : [start])
@@ -136,7 +134,7 @@ struct ElectionRules {
         let text =
             Set(followers.map(\.writer)).count > 1
             ? "the disks of followers such as @ were" : "the disk of @, a follower, was"
-        let unsigned = logs.unsigned.filter {
+        let unsigned = logs.unsigned.between(loss - ElectionRules.timeout, loss + ElectionRules.timeout).filter {
             $0.event.subject == .slowSync(nil) && abs($0.moment - loss) < ElectionRules.timeout
         }
         let unknown = Fit(

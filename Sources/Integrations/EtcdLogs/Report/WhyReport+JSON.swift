@@ -60,8 +60,7 @@ extension WhyReport {
         let report = Report(
             elections: diagnosis.elections.map(item), state: state, events: events,
             leftOutBefore: cuts.max { $0.seconds < $1.seconds }?.text)
-        let encoder = JSONEncoder()
-        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+        let encoder = JSONEncoder.sorted()
         return String(decoding: (try? encoder.encode(report)) ?? Data(), as: UTF8.self)
     }
 

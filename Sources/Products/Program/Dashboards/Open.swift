@@ -128,8 +128,7 @@ struct DashboardOptions: ParsableArguments {
 
     /// The timing and the protocol's settings while no script plays.
     var freeTiming: ClusterTiming {
-        let isFree = clusterOptions.latency == nil && launch?.allowsTextbookTiming != false
-        return hasAutomaticPace && !screen.plain && isFree ? .textbook : .standard
+        hasAutomaticPace && !screen.plain && clusterOptions.latency == nil ? .textbook : .standard
     }
     var freeSettings: Settings { freeTiming.applied(to: isPaperMode ? .paper : Settings()) }
 

@@ -1,5 +1,6 @@
 import ArgumentParser
 import ClusterControl
+import Dashboard
 import GoLab
 import Moment
 import RaftAudit
@@ -15,7 +16,8 @@ struct ReplayTrace: ParsableCommand {
         abstract: "Open a trace in the dashboard, at the first broken property.",
         discussion: """
             If no property is broken, it opens where a recorded test has failed, or else at the beginning. \
-            Space starts and stops it, [ and ] change its speed, and r r returns to the beginning. Exit status: 2 if the trace can't be read.
+            Space starts and stops it, [ and ] change its speed, and r r returns to the beginning. The trace can have \
+            \(bytesMax >> 20) MiB. Exit status: 2 if the trace can't be read.
             """)
 
     @Argument(help: "The trace that --trace wrote.", completion: .file())
@@ -26,6 +28,9 @@ struct ReplayTrace: ParsableCommand {
 
     @OptionGroup var screen: ScreenOptions
 
+    /// All events are in memory.
+    private static let bytesMax = 512 << 20
+
     /// Whether the events can be followed at their original speed. Those of etcd can, because its timeouts are long.
     private static func isSlow(_ events: [Event]) -> Bool {
         if case .began(let began)? = events.first?.kind { began.engine != nil } else { false }
@@ -35,7 +40,9 @@ struct ReplayTrace: ParsableCommand {
         IgnoredOptions("--speed", if: screen.plain, because: "--plain prints all events at once").report()
         var events: [Event] = []
         var audit = Audit()
-        let trace = try TraceReader.read(file) { event in
+        var end = TraceEnd()
+        let trace = try TraceReader.read(file, bytesMax: ReplayTrace.bytesMax) { event in
+            if !screen.plain { end.add(event) }
             events.append(event)
             audit.check(event.kind, sequence: event.sequence)
         }
@@ -53,7 +60,7 @@ struct ReplayTrace: ParsableCommand {
             return replay
         }
         var options = screen.session(on: source)
-        options.replay = replay
+        options.replay = (replay, end)
         options.speed = ClockSpeed(rate: rate, isAutomatic: speed?.rate == nil)
         options.warning = trace.cut
         try Session.run(options)

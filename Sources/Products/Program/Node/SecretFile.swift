@@ -22,7 +22,7 @@ struct SecretFile {
     ///   error for a short secret depends on it.
     /// - Throws: ``Failure`` if the file can't be read, the secret is too short, or libsodium is missing.
     init(_ path: String, isForNodes: Bool) throws {
-        var trimmed = Substring(try Files.read(path))
+        var trimmed = Substring(try Files.readExactly(path))
         while trimmed.last?.isWhitespace == true { trimmed.removeLast() }
         let bytes = Array(trimmed.utf8)
         guard let secret = Secret(bytes) else {

@@ -89,8 +89,7 @@ struct FuturesReport: Encodable {
     }
 
     func json() throws -> String {
-        let encoder = JSONEncoder()
-        encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
+        let encoder = JSONEncoder.sorted(hasLines: true)
         return String(decoding: try encoder.encode(self), as: UTF8.self)
     }
 }

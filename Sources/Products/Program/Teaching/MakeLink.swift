@@ -1,4 +1,5 @@
 import ArgumentParser
+import Basics
 import Essentials
 import Homework
 import Lessons
@@ -44,11 +45,10 @@ struct MakeLink: ParsableCommand {
 
     /// Returns a frame that is as wide as its place. The page fits down to 560 by 315 pixels.
     private static func frame(showing address: String) -> String {
-        let escaped = address.replacing("&", with: "&amp;").replacing("\"", with: "&quot;")
-        return """
-            <iframe src="\(escaped)" title="A Raft cluster" loading="lazy" allow="clipboard-write" \
-            style="width: 100%; height: 560px; border: 0"></iframe>
-            """
+        """
+        <iframe src="\(address.inHTML)" title="A Raft cluster" loading="lazy" allow="clipboard-write" \
+        style="width: 100%; height: 560px; border: 0"></iframe>
+        """
     }
 
     private var content: PageLink.Content {
@@ -56,7 +56,8 @@ struct MakeLink: ParsableCommand {
             if HomeworkTask(named: name) != nil { return .task(name) }
             let isFile =
                 name == "-" || name.contains { "./".contains($0) } || FileManager.default.fileExists(atPath: name)
-            return isFile && Lesson(named: name) == nil ? .script(try Files.read(Files.expanded(name))) : .lesson(name)
+            return isFile && Lesson(named: name) == nil
+                ? .script(try Files.readExactly(Files.expanded(name))) : .lesson(name)
         }
     }
 }

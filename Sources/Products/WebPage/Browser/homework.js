@@ -136,10 +136,9 @@ $('copyWork').onclick = async () => {
 
 $('openWork').onclick = () => $('workFile').click()
 $('workFile').onchange = async ({ target }) => {
-  const bytes = new Uint8Array(await target.files[0].slice(0, 1 << 16).arrayBuffer())
-  const text = new TextDecoder({ 0xff: 'utf-16le', 0xfe: 'utf-16be' }[bytes[0]] ?? 'utf-8').decode(bytes)
+  const text = new TextDecoder().decode(await target.files[0].slice(0, 1 << 16).arrayBuffer())
   target.value = ''
-  if (text.includes('\0')) $('workMessage').textContent = 'This file is not text: choose a .raft file.'
+  if (text.includes('\0')) $('workMessage').textContent = 'This file is not UTF-8 text: choose a .raft file, saved as UTF-8.'
   else engine.send('work', text.replace(/\r\n?/g, '\n'))
 }
 

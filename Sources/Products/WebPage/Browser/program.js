@@ -1,21 +1,9 @@
 // The program in WebAssembly, with its clock. The worker runs it, and so do the tests in node.
 
-/**
- * Returns the bytes of a text in which five of the letters `)` to `~` stand for four bytes. `<` is left out, so the text
- * can't end its element. Its first four bytes are the number of the others. `build.mjs` writes it.
- */
+/** Returns the bytes of a text in base 64. */
 function decodeProgram(text) {
-  const words = new DataView(new ArrayBuffer(Math.floor(text.length / 5) * 4))
-  for (let word = 0; word < words.byteLength / 4; word++) {
-    let number = 0
-    for (let at = 5 * word; at < 5 * word + 5; at++) {
-      const code = text.charCodeAt(at)
-      number = number * 85 + code - (code > 0x3c ? 0x2a : 0x29)
-    }
-    words.setUint32(4 * word, number)
-  }
-  if (words.byteLength < 4 || words.getUint32(0) > words.byteLength - 4) throw new Error('the program is cut off')
-  return new Uint8Array(words.buffer, 4, words.getUint32(0))
+  const letters = atob(text)
+  return new Uint8Array(letters.length).map((_, at) => letters.charCodeAt(at))
 }
 
 async function loadProgram(bytes, fillRandomly) {

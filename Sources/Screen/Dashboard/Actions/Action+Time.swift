@@ -99,7 +99,7 @@ extension Action {
         .label(.bar) { $0.isPast ? "first" : nil }
         .label(.help, text: "Go to the first event"),
         Action(.now, does: "Return to the present. In a replay, go to its end.") {
-            if $0.run.activity.isTrace, !$0.moment.isPast { return $0.perform(.step(.max)) }
+            if $0.run.activity.isTrace, !$0.moment.isPast { return $0.effects.append(.session(.jumpToEndOfTrace)) }
             if !$0.moment.isPast, !$0.run.viewport.isScrolled {
                 $0.say(Run.presentNotice)
             }

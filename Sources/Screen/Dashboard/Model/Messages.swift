@@ -46,6 +46,8 @@ package enum DashboardMessage: Sendable {
     indirect case task(TaskState)
     /// Events of a task that aren't watched, and the cluster's time after them.
     case skipped([Event], now: Instant)
+    /// The replay has skipped the rest of its trace.
+    indirect case jumped(to: TraceEnd)
     /// The state of the audience's web page; `nil` if it is closed.
     case audience(AudienceStatus?)
     /// The lessons to present, in their order.
@@ -132,6 +134,7 @@ package enum SessionEffect: Hashable, Sendable {
     case save(String)
     /// Let another phone take this node's seat.
     case freeSeat(NodeID)
+    case jumpToEndOfTrace
     case quit
     case screen(ScreenEffect)
 }

@@ -58,7 +58,7 @@ extension Model {
             noteProgress(in: presentation)
         }
         if presentation.phase == .passed { finish(presentation) }
-        if let sequel = presentation.start.sequel, presentation.isPresenting, !presentation.isPreparing {
+        if let sequel = presentation.start.sequel, presentation.isPresenting {
             run.presentation?.start.sequel = nil
             switch sequel {
             case .turns(let count): effects += Array(repeating: .turnPage, count: count)

@@ -94,6 +94,7 @@ package struct Model: Sendable {
         case .foundMoves: say("your earlier moves are back" + (setup.display.hasButtons ? "" : ": r r starts again"))
         case .task(let task): apply(task)
         case .skipped(let events, let now): skip(events, to: now)
+        case .jumped(let end): jump(to: end)
         case .audience(let status):
             classroom.audience = status
             recordVotes()

@@ -64,11 +64,3 @@ package struct SummaryFile: View {
         return "<ol>\(items.joined())</ol>"
     }
 }
-
-extension String {
-    /// The text with HTML's special characters escaped.
-    fileprivate var inHTML: String {
-        let escapes: [Unicode.Scalar: String] = ["&": "&amp;", "<": "&lt;", ">": "&gt;", "\"": "&quot;"]
-        return unicodeScalars.map { escapes[$0] ?? String($0) }.joined()
-    }
-}

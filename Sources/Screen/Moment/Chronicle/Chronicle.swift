@@ -46,7 +46,9 @@ package struct Chronicle: Sendable {
 
     package init() {}
 
-    init(bytesMax: Int) { timeline = Timeline(bytesMax: bytesMax) }
+    init(bytesMax: Int, chapterBytes: Int? = nil) {
+        timeline = Timeline(bytesMax: bytesMax, chapterBytes: chapterBytes)
+    }
 
     /// The approximate memory that a checkpoint adds. Of the parts that it doesn't share, only two can be large.
     var bytesOfCopy: Int { 400_000 + log.lines.capacity * MemoryLayout<EventLog.Line>.stride + transcript.bytesOfCopy }
@@ -133,16 +135,24 @@ package struct Chronicle: Sendable {
         return chronicle
     }
 
-    /// Brings ``diagramLog`` up to date.
-    mutating func updateDiagramLog() {
+    /// Brings ``diagramLog`` up to date for the moment after the event at `index`.
+    mutating func updateDiagramLog(around index: Int) {
         guard !timeline.isEmpty else { return }
         let findings = auditedState.audit.findings
+        let chapters = timeline.busyChapters(around: max(index, firstIndex)).filter { $0.end > firstIndex }
+        guard let earliest = chapters.first else { return }
+        let start = max(earliest.first, firstIndex + 1)
+        let hasStart = diagramLog.map { ($0.startIndex...$0.endIndex).contains(start) } ?? false
         // A finding may be about an earlier event.
-        if diagramLog.map({ $0.endIndex < timeline.startIndex }) ?? true || findings.count != markedFindings {
-            diagramLog = DiagramLog(after: firstIndex, timeline.moment(after: firstIndex).clusterState)
+        if !hasStart || findings.count != markedFindings {
+            let state = start == earliest.first ? earliest.stateBefore : timeline.moment(after: firstIndex).clusterState
+            diagramLog = DiagramLog(after: start - 1, state)
         }
         markedFindings = findings.count
-        diagramLog?.catchUp(with: timeline.window, findings: findings)
+        for chapter in chapters {
+            if chapter.first > diagramLog?.endIndex ?? .max { diagramLog?.skip(to: chapter.first, chapter.stateBefore) }
+            diagramLog?.catchUp(with: timeline.window(upTo: chapter.end), findings: findings)
+        }
     }
 
     mutating func discardDiagramLog() { diagramLog = nil }

@@ -26,7 +26,7 @@ package struct Past: Sendable {
     /// The moment before a chapter's first event.
     init(before chapter: Timeline.Chapter) {
         index = chapter.first - 1
-        clusterState = chapter.before.auditedState.clusterState
+        clusterState = chapter.stateBefore
         now = clusterState.now
         calls = chapter.before.calls
         recent = chapter.before.recent

@@ -1,3 +1,4 @@
+import Basics
 import ClusterControl
 import Picture
 import RaftAudit
@@ -19,6 +20,10 @@ package struct Timeline: RandomAccessCollection, Sendable {
         fileprivate var changes: [Int] = []
         /// The approximate memory of the checkpoint and the events.
         fileprivate var bytes: Int
+
+        /// The index after the last event.
+        var end: Int { first + events.count }
+        var stateBefore: ClusterState { before.auditedState.clusterState }
     }
 
     private var chapters: [Chapter] = []
@@ -29,13 +34,17 @@ package struct Timeline: RandomAccessCollection, Sendable {
     /// The approximate memory of all chapters.
     private(set) var bytes = 0
     private let bytesMax: Int
+    private let chapterBytes: Int
     /// The bytes of events that the last chapter may still take.
     private var room = 0
 
     /// The number of chapters whose events fill the limit. Such a chapter has up to 8,400 events.
     private static let chaptersMax = 40
 
-    init(bytesMax: Int = PastLimit.timelineBytes) { self.bytesMax = bytesMax }
+    init(bytesMax: Int = PastLimit.timelineBytes, chapterBytes: Int? = nil) {
+        self.bytesMax = bytesMax
+        self.chapterBytes = chapterBytes ?? bytesMax / Timeline.chaptersMax
+    }
 
     // MARK: - Adding and dropping
 
@@ -45,7 +54,7 @@ package struct Timeline: RandomAccessCollection, Sendable {
     /// Begins a chapter, and drops the oldest ones to make room for it.
     mutating func beginChapter(after chronicle: Chronicle) {
         var chapter = Chapter(before: chronicle, first: endIndex, bytes: chronicle.bytesOfCopy)
-        room = bytesMax / Timeline.chaptersMax
+        room = chapterBytes
         // A growing array can need twice its final memory, and the old buffer while it copies.
         chapter.events.reserveCapacity(room / Event.weightMin + 1)
         chapters.append(chapter)
@@ -99,7 +108,18 @@ package struct Timeline: RandomAccessCollection, Sendable {
         Swift.min(indices.partitionPoint { self[$0].sequence >= sequence }, endIndex - 1)
     }
 
-    var window: EventWindow { EventWindow(indices) { self[$0] } }
+    var window: EventWindow { window(upTo: endIndex) }
+
+    func window(upTo end: Int) -> EventWindow { EventWindow(startIndex..<end) { self[$0] } }
+
+    /// Returns the chapter of an event, with the nearest ones in which the picture has changed: three before it, and one
+    /// after it. They fill any time diagram, and are read in the time of a key.
+    func busyChapters(around index: Int) -> [Chapter] {
+        let here = chapterNumber(at: index)
+        let earlier = chapters[..<here].filter { !$0.changes.isEmpty }.suffix(3)
+        let later = chapters[(here + 1)...].filter { !$0.changes.isEmpty }.prefix(1)
+        return earlier + [chapters[here]] + later
+    }
 
     func chapter(at index: Int) -> Chapter { chapters[chapterNumber(at: index)] }
 
@@ -142,18 +162,6 @@ package struct Timeline: RandomAccessCollection, Sendable {
             return change.reason == .laterTerm && state[id]?.term == term
         }
         return change.map { Event(at: last.at, sequence: last.sequence, kind: $0.kind) }
-    }
-}
-
-extension Range<Int> {
-    /// Returns the first number for which a condition is true, or else the end. It must be true for all later numbers.
-    package func partitionPoint(where isTrue: (Int) -> Bool) -> Int {
-        var (low, high) = (lowerBound, upperBound)
-        while low < high {
-            let middle = low + (high - low) / 2
-            if isTrue(middle) { high = middle } else { low = middle + 1 }
-        }
-        return low
     }
 }
 

@@ -1,3 +1,4 @@
+import Basics
 import Picture
 import RaftCore
 import RaftEvents

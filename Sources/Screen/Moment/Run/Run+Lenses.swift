@@ -18,7 +18,7 @@ extension Run {
         viewport.follow(presentation?.lens, at: presentation?.step)
         if past == nil { viewport.chosenDecision = nil }
         switch viewport.lens {
-        case .time, .checks: chronicle.updateDiagramLog()
+        case .time, .checks: chronicle.updateDiagramLog(around: shownIndex)
         case .view, .futures, nil: chronicle.discardDiagramLog()
         }
     }

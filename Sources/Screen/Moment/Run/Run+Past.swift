@@ -1,3 +1,4 @@
+import Basics
 import ClusterControl
 import Picture
 import RaftAudit

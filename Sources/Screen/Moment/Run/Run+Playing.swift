@@ -127,7 +127,7 @@ extension Run {
             if moment.apply(event, boardStart: boardStart), stopsAtNews { end = min(end, event.at) }
         }
         if moment.index < last || last == departure.index { moment.now = max(moment.now, end) }
-        if moment.index >= moment.chapter.first + moment.chapter.events.count {
+        if moment.index >= moment.chapter.end {
             moment.chapter = chronicle.timeline.chapter(at: moment.index)
         }
         past = moment

@@ -157,10 +157,12 @@ package struct StoreComparison {
         return (keys, columns)
     }
 
-    /// All keys that are known on any node, in no particular order.
+    /// The keys of the newest store, and those that only other nodes have, in no particular order. Of a very large store
+    /// that is behind, only some are compared, with those that have changed last.
     package var allKeys: [Bytes] {
         guard let newest else { return [] }
-        return newest.allKeys + Set((others.flatMap { $0.allKeys } + unapplied).filter { newest[$0] == nil })
+        let candidates = changed.keys + others.flatMap { $0.someKeys } + unapplied
+        return newest.allKeys + Set(candidates.filter { newest[$0] == nil && exists($0) })
     }
 
     private func exists(_ key: Bytes) -> Bool {

@@ -3,8 +3,8 @@ import RaftAudit
 import RaftCore
 import RaftEvents
 
-/// The parts of the time diagram and the nodes' decisions, for all events that are kept. It exists only while a view
-/// needs it.
+/// The parts of the time diagram and the nodes' decisions, for the events around the moment on the screen. It exists only
+/// while a view needs it.
 package struct DiagramLog: Sendable {
     /// A step in which a node has decided something that isn't routine.
     package struct Decision: Hashable, Sendable {
@@ -12,7 +12,8 @@ package struct DiagramLog: Sendable {
         package let node: NodeID
     }
 
-    /// The timeline index of the next event.
+    /// The timeline indices of the first event and of the next one.
+    package let startIndex: Int
     package private(set) var endIndex: Int
     package private(set) var decisions: [Decision] = []
     /// The nodes' state. Messages aren't applied to it.
@@ -37,9 +38,16 @@ package struct DiagramLog: Sendable {
 
     /// Begins with the state after the event at `index`.
     package init(after index: Int, _ state: ClusterState) {
-        endIndex = index + 1
+        startIndex = index + 1
+        endIndex = startIndex
         self.state = state
         for node in state.nodes { notePhase(of: node.id, at: TimeDiagram.Moment(index: index, at: state.now)) }
+    }
+
+    /// Leaves out events that change nothing, up to the one at `index`. `state` is the cluster's state before that one.
+    package mutating func skip(to index: Int, _ state: ClusterState) {
+        endIndex = index
+        self.state = state
     }
 
     /// Adds the events that are new in `events`, and forgets what is older than they are.

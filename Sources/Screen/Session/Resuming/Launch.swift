@@ -12,8 +12,6 @@ package struct Launch: Decodable {
     /// A lesson on the command line that the resumed run doesn't have.
     package var ignoredLesson: String?
 
-    package var allowsTextbookTiming: Bool { resumed.map { $0.allowsTextbookTiming == true } ?? true }
-
     package init(arguments: [String], program: String, resumed: SavedRun?) {
         self.arguments = arguments
         self.program = program

@@ -59,8 +59,6 @@ package struct SavedRun: Codable {
     var speed: Double
     var hasAutomaticPace: Bool
     var theme: String?
-    /// `nil` in a run that began with version 0.2.0. It keeps the timing of that version.
-    var allowsTextbookTiming: Bool?
     /// The code and the port in the address of the audience's page; `nil` if that page was never open.
     var audienceCode: String?
     var audiencePort: Int?

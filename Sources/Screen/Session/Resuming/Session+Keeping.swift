@@ -83,7 +83,6 @@ extension Session {
             speed: dashboard?.setup.speed ?? options.speed)
         run.cluster = cluster
         run.theme = dashboard?.setup.display.chosenTheme?.rawValue
-        run.allowsTextbookTiming = launch.allowsTextbookTiming ? true : nil
         run.audienceCode = hasAudience ? options.audienceCode.text : launch.resumed?.audienceCode
         run.audiencePort = interface.audiencePort ?? launch.resumed?.audiencePort
         if let moment = dashboard?.moment {

@@ -1,3 +1,4 @@
+import Basics
 import Canvas
 import Moment
 import Painter

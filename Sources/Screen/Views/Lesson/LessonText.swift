@@ -126,8 +126,6 @@ package struct LessonText: View {
         }
     }
 
-    private var nextKey: String { moment.keyOfNext }
-
     private func workLine(of presentation: Presentation) -> String {
         moment.isFrozen
             ? "The clock is frozen. \(moment.hasConsole ? "Ctrl-S" : "n or Space") lets it run."
@@ -136,7 +134,7 @@ package struct LessonText: View {
 
     /// Returns what the user can do after the lesson has ended.
     private func afterEnding(of presentation: Presentation) -> String {
-        if presentation.phase.hasFailed { return "\(nextKey): take this step again, on a fresh cluster." }
+        if presentation.phase.hasFailed { return "\(moment.keyOfNext): take this step again, on a fresh cluster." }
         if let typed = presentation.typed {
             guard moment.lens != .futures else { return "" }
             guard typed.isLed else {
@@ -146,11 +144,13 @@ package struct LessonText: View {
                 ? "Enter step for the next message, or press Ctrl-S to run the clock."
                 : "Right goes to the next change, and Space runs the clock."
         }
-        if presentation.isSilent { return "\(nextKey) closes the script. The cluster keeps running." }
-        if presentation.subject.isAnswer { return "\(nextKey): more questions. Any command: use this cluster freely." }
-        if moment.test != nil { return "\(nextKey): your result, and what to review." }
-        if moment.endsCore { return "\(nextKey): finish the core of the course." }
-        let next = moment.nextItem.map { "\(nextKey): next \($0.noun), \"\($0.title)\"." }
+        if presentation.isSilent { return "\(moment.keyOfNext) closes the script. The cluster keeps running." }
+        if presentation.subject.isAnswer {
+            return "\(moment.keyOfNext): more questions. Any command: use this cluster freely."
+        }
+        if moment.test != nil { return "\(moment.keyOfNext): your result, and what to review." }
+        if moment.endsCore { return "\(moment.keyOfNext): finish the core of the course." }
+        let next = moment.nextItem.map { "\(moment.keyOfNext): next \($0.noun), \"\($0.title)\"." }
         if presentation.subject.isDemonstration {
             return (next ?? "") + " \(moment.recipe(for: .exit).words): leave the story."
         }
@@ -158,7 +158,7 @@ package struct LessonText: View {
             moment.hasOwnCluster
             ? " \(moment.recipe(for: .exit).words): back to your cluster." : " Any command: use this cluster freely."
         let summary = moment.isForStudent ? "a summary" : "what happened in this room"
-        return (next ?? "\(nextKey): \(summary).") + wayOut
+        return (next ?? "\(moment.keyOfNext): \(summary).") + wayOut
     }
 
     /// The phones that the lesson waits for, as a sentence; `nil` if it waits for something else.

@@ -89,17 +89,20 @@ package struct WhyPage: View {
     /// Returns the timeline indices of an event and of its causes, the latest first.
     package func causes(of index: Int) -> [Int] {
         // The search reads many events, which is faster in one array than in the timeline's chapters.
-        let row = Array(timeline[..<index])
+        let searched = timeline.indices.clamped(to: index - Self.searchedMax..<index)
+        let row = Array(timeline[searched])
         let showsDecisions = moment.run.present.shows(.decisions)
         let chain = timeline[index].chain(among: row, limit: Self.causesMax, showsDecisions: showsDecisions)
         return chain.dropFirst().reduce(into: [index]) { indices, cause in
             if let found = row.lastIndex(where: { $0.sequence == cause.sequence && $0.kind == cause.kind }) {
-                indices.append(timeline.startIndex + found)
+                indices.append(searched.lowerBound + found)
             }
         }
     }
 
     private static let causesMax = 40
+    /// The number of events before an event among which its causes are looked for, so that no key waits.
+    private static let searchedMax = 100_000
 
     /// Returns the checks to which the event at `index` belongs, if there are any.
     func checkLines(at index: Int, columns: Int) -> [Page.Line] {

@@ -26,8 +26,10 @@ struct EnlargedStore: View {
         stores = StoreComparison(state, moment.run.shownRecent)
         let keys = state.clientStore?.allKeys ?? stores.allKeys
         total = keys.count
-        list = KeyList(keys, at: moment.run.viewport.keyList, pageLength: max(1, area.size.rows - 1))
+        list = KeyList(keys, at: moment.run.viewport.keyList, pageLength: EnlargedStore.pageLength(in: area))
     }
+
+    static func pageLength(in area: Rect) -> Int { max(1, area.size.rows - 1) }
 
     /// The text after the title.
     var note: String {

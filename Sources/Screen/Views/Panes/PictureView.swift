@@ -45,16 +45,15 @@ package struct PictureView: View {
         layout.enlarged == .logs ? layout.inside(.logs).map { EnlargedLogs(moment, picture, in: $0, options) } : nil
     }
 
-    private var enlargedStore: EnlargedStore? {
-        layout.enlarged == .store ? layout.inside(.store).map { EnlargedStore(moment, in: $0) } : nil
-    }
+    private var areaOfEnlargedStore: Rect? { layout.enlarged == .store ? layout.inside(.store) : nil }
+    private var enlargedStore: EnlargedStore? { areaOfEnlargedStore.map { EnlargedStore(moment, in: $0) } }
 
     /// The keys of the enlarged store; `nil` unless the store is enlarged.
     package var keyList: KeyList? { enlargedStore?.list }
 
     /// Returns the number of entries or keys that an enlarged pane shows at once.
     package func pageLength(of pane: Pane) -> Int? {
-        guard pane == .logs else { return keyList?.pageLength }
+        guard pane == .logs else { return areaOfEnlargedStore.map(EnlargedStore.pageLength) }
         return enlargedLogs(of: painter.picture)?.pageLength
     }
 

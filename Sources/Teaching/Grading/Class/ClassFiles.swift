@@ -21,9 +21,10 @@ struct ClassFiles {
         self.format = format ?? ArchiveFormat(of: files, depth: depth, roster: roster)
         let readMes = files.filter { [depth] in $0.isReadMe(at: depth) }
         if !readMes.isEmpty { notes.append("Not graded: \(readMes.map(\.name).joined(separator: ", ")).") }
-        if let file = files.first(where: \.isNameGuessed) {
+        if let file = files.first(where: { !$0.isNameUTF8 }) {
             notes.append(
-                "Names such as \(file.path.joined(separator: "/")) aren't UTF-8, so their letters were guessed.")
+                "Names such as \(file.path.joined(separator: "/")) aren't UTF-8: to get their letters, unpack the archive, and grade the folder."
+            )
         }
         let own = files.filter { [depth] in $0.path.count > depth && !$0.isReadMe(at: depth) }
         switch self.format {

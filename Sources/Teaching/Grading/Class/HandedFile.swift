@@ -12,8 +12,8 @@ struct HandedFile {
     var changed: Date?
     /// True if its name has Canvas's mark for late files.
     var isMarkedLate = false
-    /// True if its archive doesn't say in which encoding its name is.
-    var isNameGuessed = false
+    /// False if its archive has its name in another encoding.
+    var isNameUTF8 = true
     var contents: () throws -> [UInt8] = { [] }
 
     var name: String { path.last ?? "" }
@@ -119,7 +119,7 @@ struct HandedFile {
             guard !path.isEmpty, !path.contains(where: isLitter) else { return nil }
             return HandedFile(
                 path: folder + path, isFolder: member.name.hasSuffix("/"), size: member.size,
-                isNameGuessed: member.legacyName?.contains { $0 > 127 } == true
+                isNameUTF8: member.isNameUTF8
             ) {
                 try contents(member)
             }

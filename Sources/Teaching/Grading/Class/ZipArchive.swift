@@ -1,13 +1,14 @@
-import Shell
 import CZlib
 import Essentials
+import KeyValue
+import Shell
 
 /// The files in a zip archive (PKWARE's APPNOTE, 4.3). Nothing is unpacked to the disk, so no name can reach a file.
 struct ZipArchive {
     struct Member {
         var name: String
-        /// The bytes of a name that isn't in UTF-8.
-        var legacyName: [UInt8]?
+        /// False if the name has other bytes than those of UTF-8. Each of them then appears as in `\x81`.
+        var isNameUTF8: Bool
         /// The size after unpacking, as the archive claims it.
         var size: Int
         fileprivate var method: Int
@@ -45,27 +46,21 @@ struct ZipArchive {
             throw Failure("the archive has more than \(Self.membersMax) files: grade it in parts")
         }
         for _ in 0..<count { members.append(try member(at: &place)) }
-        let page = CodePage(for: members.compactMap(\.legacyName))
-        for index in members.indices {
-            let name = members[index].legacyName.map(page.decoded) ?? members[index].name
-            members[index].name = name.replacing("\\", with: "/")
-        }
     }
 
     /// Reads a record of the central directory.
     private func member(at place: inout Int) throws(Failure) -> Member {
         guard try number(4, at: place) == 0x0201_4b50 else { throw Self.damaged }
-        let name = try bytes(number(2, at: place + 28), at: place + 46)
+        var name = try bytes(number(2, at: place + 28), at: place + 46)
         var sizes = [try number(4, at: place + 24), try number(4, at: place + 20), try number(4, at: place + 42)]
         var extra = place + 46 + name.count
         let end = try extra + number(2, at: place + 30)
-        var unicodeName = String(validating: name, as: UTF8.self)
         while extra + 4 <= end {
             // The name in UTF-8. It is outdated if its checksum of the other name differs (4.6.9).
             if try number(2, at: extra) == 0x7075, case let length = try number(2, at: extra + 2), length > 5,
                 try number(4, at: extra + 5) == crc32(0, name, uInt(name.count))
             {
-                unicodeName = String(validating: try bytes(length - 5, at: extra + 9), as: UTF8.self) ?? unicodeName
+                name = try bytes(length - 5, at: extra + 9)
             }
             if try number(2, at: extra) == 1 {
                 for (order, index) in sizes.indices.filter({ sizes[$0] == Self.elsewhere }).enumerated() {
@@ -74,8 +69,10 @@ struct ZipArchive {
             }
             extra += try 4 + number(2, at: extra + 2)
         }
+        // Some programs of Windows divide a path by backslashes.
+        name.replace([UInt8(ascii: "\\")], with: [UInt8(ascii: "/")])
         let member = Member(
-            name: unicodeName ?? "", legacyName: unicodeName == nil ? name : nil, size: sizes[0],
+            name: ByteText.text(of: name), isNameUTF8: String(validating: name, as: UTF8.self) != nil, size: sizes[0],
             method: try number(2, at: place + 10), isEncrypted: try number(2, at: place + 8) & 1 == 1,
             checksum: try number(4, at: place + 16), packedSize: sizes[1], offset: sizes[2])
         place = try end + number(2, at: place + 32)

@@ -24,7 +24,7 @@ milliseconds() { date +%s%3N; }
 leader() {
     local id number
     for id in 1 2 3; do
-        number=$(curl -s -m 1 "http://127.0.0.1:900$id/status" | sed -n 's/.*"leader": *\([0-9]\).*/\1/p') || continue
+        number=$(curl -s -m 1 "http://127.0.0.1:900$id/status" | sed -n 's/.*"leader" *: *\([0-9]\).*/\1/p') || continue
         [ -z "$number" ] || { echo "$number"; return; }
     done
 }

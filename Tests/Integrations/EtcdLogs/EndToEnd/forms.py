@@ -86,7 +86,7 @@ is_together = any(layer in named for layer in layers) and draw.random() < 0.5
 files = {"current": sorted((line for log in logs.values() for line in log), key=lambda line: line[0])} if is_together else logs
 is_reversed = draw.random() < 0.2
 ending = draw.choice(["\n", "\r\n"])
-encoding = draw.choice(["utf-8", "utf-8-sig", "utf-16"])
+encoding = draw.choice(["utf-8", "utf-8-sig"])
 for name, log in files.items():
     text = ending.join(line for _, line in (reversed(log) if is_reversed else log)) + ending
     with open(f"{target}/{name}.log", "wb") as file:

@@ -1,0 +1,48 @@
+import Canvas
+import Moment
+import Picture
+import RaftCore
+import RaftEvents
+
+/// What the dashboard knows at the end of a trace. It is computed while the trace is read, so that End takes no time.
+package struct TraceEnd: Sendable {
+    /// A dashboard that nobody sees.
+    private var model = Model(
+        Setup(size: Size(rows: 24, columns: 80), speed: ClockSpeed(rate: 1)), ClusterTraits(), activity: .trace)
+    private var batch: [Event] = []
+
+    private static let batchMax = 100
+
+    package init() {}
+
+    /// Adds the trace's next event. A replay has a clock of its own, so the recorded one doesn't count.
+    package mutating func add(_ event: Event) {
+        if case .clock = event.kind { return }
+        batch.append(event)
+        if batch.count == TraceEnd.batchMax { flush() }
+    }
+
+    private mutating func flush() {
+        if let now = batch.last?.at { _ = model.update(.events(batch, now: now)) }
+        batch = []
+    }
+
+    fileprivate var run: Run {
+        var whole = self
+        whole.flush()
+        return whole.model.run
+    }
+}
+
+extension Model {
+    /// Takes over all that follows from the events. The user's view stays as it is.
+    mutating func jump(to end: TraceEnd) {
+        let later = end.run
+        run.chronicle = later.chronicle
+        run.presentNow = later.presentNow
+        run.reportedFindings = later.reportedFindings
+        run.staleReads = later.staleReads
+        run.unseenSkip = later.unseenSkip
+        run.pace = Pace()
+    }
+}

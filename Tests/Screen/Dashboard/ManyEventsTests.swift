@@ -1,0 +1,72 @@
+import Canvas
+import ClusterControl
+import Picture
+import RaftCore
+import RaftEvents
+import RaftSimulator
+import Script
+import Testing
+
+@testable import Dashboard
+@testable import Moment
+
+/// The dashboard after more events than a key has time to read.
+struct ManyEventsTests {
+    /// An election, a write, some quiet seconds, another election and a write.
+    private var events: [Event] = []
+    private let setup = Setup(size: Size(rows: 36, columns: 120), speed: ClockSpeed(rate: 1))
+
+    init() throws {
+        let cluster = SimulatedCluster(.init(nodes: 3, seed: 1, latency: .milliseconds(10) ... .milliseconds(14)))
+        var state = ClusterState()
+        cluster.start()
+        for (pause, line) in [(1, "set x 1"), (6, "kill leader"), (1, "set y 2"), (1, "get y")] {
+            let end = cluster.now + .seconds(Int64(pause))
+            while cluster.now < end {
+                cluster.waitForEvents(until: end)
+                for event in cluster.takeEvents() {
+                    state.apply(event)
+                    if !event.isAboutClock { events.append(event) }
+                }
+            }
+            guard case .command(let command)? = try Statement.Kind(parsing: line, nodes: 3) else { continue }
+            try cluster.perform(command, given: state)
+        }
+    }
+
+    private func show(_ events: some Collection<Event>, in model: inout Model) {
+        _ = model.update(.events(Array(events), now: Array(events).last?.at ?? .zero))
+    }
+
+    @Test("End in a replay shows what playing all events would show")
+    func jump() {
+        var played = Model(setup, ClusterTraits(), activity: .trace)
+        show(events.prefix(50), in: &played)
+        var jumped = played
+        show(events.dropFirst(50), in: &played)
+        var end = TraceEnd()
+        for event in events { end.add(event) }
+        #expect(jumped.update(.key(.end)) == [.session(.jumpToEndOfTrace)])
+        _ = jumped.update(.jumped(to: end))
+        for key in [Key.left, .character("("), .character("D"), .home] {
+            _ = (played.update(.key(key)), jumped.update(.key(key)))
+            #expect(jumped.view().text == played.view().text)
+        }
+    }
+
+    @Test("the time diagram reaches back over quiet chapters of the timeline, and follows the moment into the past")
+    func quietChapters() throws {
+        var whole = Model(setup, ClusterTraits())
+        var divided = whole
+        divided.run.chronicle = Chronicle(bytesMax: 1 << 30, chapterBytes: 200 * Event.weightMin)
+        show(events, in: &whole)
+        show(events, in: &divided)
+        #expect(divided.run.chronicle.timeline.chapter(at: events.count - 1).first > 1_000)
+        _ = (whole.update(.key(.character("D"))), divided.update(.key(.character("D"))))
+        for index in [events.count - 1, events.count / 2, 150] {
+            _ = (whole.update(.pointed(.event(index))), divided.update(.pointed(.event(index))))
+            let all = try #require(whole.moment.timeDiagram).arrows
+            #expect(!all.isEmpty && divided.moment.timeDiagram?.arrows.suffix(12) == all.suffix(12), "event \(index)")
+        }
+    }
+}
