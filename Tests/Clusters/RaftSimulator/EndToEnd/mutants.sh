@@ -10,9 +10,9 @@
 # usage: mutants.sh [PROGRAM]
 set -euo pipefail
 program=${1:-.build/release/raft-tui}
-known_seeds="commitOnlyOwnTerm=66 readIndexNeedsMajority=55 leaseExpires=56 keepMatchingSuffix=67
-    jointNeedsBothMajorities=42 oneChangeAtATime=40 configurationAfterOwnCommit=276 rememberIdentity=62 refuseEarlierTerm=49
-    forgotten-vote=8"
+known_seeds="commitOnlyOwnTerm=27 readIndexNeedsMajority=10 leaseExpires=32 keepMatchingSuffix=77
+    jointNeedsBothMajorities=229 oneChangeAtATime=11 configurationAfterOwnCommit=64 rememberIdentity=34 refuseEarlierTerm=28
+    kept-founding=28"
 kept_seeds=1...$([ -n "${THOROUGH:-}" ] && echo 600 || echo 100)
 status=0
 trace=$(mktemp)
