@@ -40,11 +40,12 @@ package enum Files {
         return bytes
     }
 
-    /// Whether a file begins as PowerShell and some editors save it: with the mark of UTF-16, or a letter of two bytes.
+    /// Whether a file begins as PowerShell and some editors save it: with the mark of UTF-16, or with two letters that
+    /// each have a zero byte.
     package static func isUTF16(_ beginning: [UInt8]) -> Bool {
-        guard beginning.count >= 2 else { return false }
         let hasMark = beginning.starts(with: [0xff, 0xfe]) || beginning.starts(with: [0xfe, 0xff])
-        return hasMark || (beginning[0] == 0) != (beginning[1] == 0)
+        let zeros = beginning.prefix(4).map { $0 == 0 }
+        return hasMark || zeros == [false, true, false, true] || zeros == [true, false, true, false]
     }
 
     /// The bytes of a file; of standard input for `-`.

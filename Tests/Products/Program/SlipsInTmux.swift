@@ -154,12 +154,16 @@ struct SlipsInTmux {
 
     @Test(
         "a run that a released version has saved resumes with its settings", .long, arguments: ["live", "simulated"],
-        [Released.fifth, .sixth, .seventh, .eighth, .ninth, .tenth, .eleventh])
-    func releasedRun(kind: String, version: Released) throws {
-        let file = "\(version.directory)/last-run-\(kind).json.gz"
+        [
+            (Released.fifth, "150ms..300ms"), (.sixth, "150ms..900ms"), (.seventh, "150ms..900ms"),
+            (.eighth, "150ms..900ms"), (.ninth, "150ms..900ms"), (.tenth, "150ms..900ms"),
+            (.eleventh, "150ms..900ms"),
+        ])
+    func releasedRun(kind: String, saved: (version: Released, timeouts: String)) throws {
+        let file = "\(saved.version.directory)/last-run-\(kind).json.gz"
         try tmux.shell("mkdir -p ~/state/raft-tui; gzip -dc '\(file)' > \(lastRun); \(Program.path) --resume")
         try tmux.wait { screen in ["│       2", "n2 down", "> console"].allSatisfy(screen.contains) }
-        try tmux.type("o", until: "150ms..900ms")
+        try tmux.type("o", until: saved.timeouts)
     }
 
     @Test("after --resume of a released version's run, undo reverts its faults from the newest to the oldest")

@@ -44,7 +44,8 @@ function explanationOf(reason) {
     return ["This site's policy doesn't let the page run",
       "Download the file, and open it on a computer. The site's owner can allow worker-src blob: and 'wasm-unsafe-eval'."]
   }
-  if (/cut off|TypeError/.test(reason)) return ['The download is cut off or damaged', 'Try again, or download the file once more.']
+  // These are the errors of base 64 and of gzip.
+  if (/InvalidCharacterError|TypeError/.test(reason)) return ['The download is cut off or damaged', 'Try again, or download the file once more.']
   return ['The cluster has stopped', `It has used too much memory, or raft-tui has a bug (${reason}).`]
 }
 
