@@ -21,11 +21,8 @@ let moves: [Key] =
     [.left, .left, .right, .up, .down, .pageUp, .pageDown, .home, .right] + keys(")) R((") + [.end] + keys("/12")
     + [.enter, .down, .escape]
 
-func cpuTime() -> Double {
-    var time = timespec()
-    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time)
-    return Double(time.tv_sec) * 1e3 + Double(time.tv_nsec) / 1e6
-}
+/// In milliseconds. The benchmark has only one thread, and `clock` counts microseconds.
+func cpuTime() -> Double { Double(clock()) / 1e3 }
 
 var workload = Workload()
 let amount = CommandLine.arguments.last.flatMap { Int($0) } ?? 1
