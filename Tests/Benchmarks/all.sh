@@ -22,4 +22,4 @@ $binary bench
 .build/release/looking-back-benchmark
 .build/release/futures-benchmark
 # This one comes last, because it fails if something has become too slow.
-Tests/Benchmarks/growth.py
+Tests/Benchmarks/growth.py $binary .build/release/views-benchmark

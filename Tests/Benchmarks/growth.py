@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Times the subcommands that read a file, and the dashboard's views, on a usual input and on ten times as much.
 
-usage: growth.py [--program FILE] [WORD]
+usage: growth.py PROGRAM VIEWS-BENCHMARK [WORD]
 
 Prints a table in Markdown, with only the rows that have the word. Exits with status 1 if a figure grows more than
 fifteen times, or a key takes more than 100 ms.
@@ -20,7 +20,6 @@ from typing import NamedTuple
 
 GROWTH_MAX = 15
 KEY_MILLISECONDS_MAX = 100
-VIEWS = ".build/release/views-benchmark"
 
 
 class Cost(NamedTuple):
@@ -161,7 +160,7 @@ def subcommand_rows(program: str, word: str) -> Iterator[Row]:
         yield Row(f"`{name}`", f"{usual:,} {unit}", *costs)
 
 
-def view_rows(word: str) -> Iterator[Row]:
+def view_rows(benchmark: str, word: str) -> Iterator[Row]:
     """Has a row for each use, with the view whose slowest key takes longest."""
     for use, unit, usual in USES:
         if word not in f"views {unit}":
@@ -169,7 +168,7 @@ def view_rows(word: str) -> Iterator[Row]:
         costs = []
         for amount in usual, 10 * usual:
             with tempfile.TemporaryDirectory() as folder:
-                cost, output = measure([VIEWS, use, str(amount)], Path(folder))
+                cost, output = measure([benchmark, use, str(amount)], Path(folder))
             view, _, milliseconds = max((line.split("\t") for line in output.splitlines()), key=lambda row: float(row[2]))
             costs.append(Cost(float(milliseconds), cost.megabytes))
         yield Row(f"the slowest key of any view ({view})", f"{usual:,} {unit}", *costs, is_key=True)
@@ -177,12 +176,13 @@ def view_rows(word: str) -> Iterator[Row]:
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--program", default=".build/release/raft-tui")
+    parser.add_argument("program")
+    parser.add_argument("views")
     parser.add_argument("word", nargs="?", default="")
     options = parser.parse_args()
     print("| what | usual input | CPU time in ms | memory in MB |\n| --- | --- | --- | --- |")
     misses = []
-    for rows in subcommand_rows(options.program, options.word), view_rows(options.word):
+    for rows in subcommand_rows(options.program, options.word), view_rows(options.views, options.word):
         for row in rows:
             print(row, flush=True)
             misses += [f"{row.what} with {row.input}"] if row.is_too_slow else []
