@@ -176,7 +176,7 @@ package struct KeyDecoder: Sendable {
         if hasEscapeActed { return pending.dropFirst().map { .character(Character(Unicode.Scalar($0))) } }
         if isAfterEscape, pending.count == 2 { return [.escape, .character(Character(Unicode.Scalar(pending[1])))] }
         if let key = keyAfterEscape { return [.escaped(key)] }
-        // What is left is the beginning of a sequence, or of a character.
+        // The decoder drops an incomplete escape sequence. It turns an incomplete character into U+FFFD.
         return pending[0] == KeyDecoder.escape ? [] : [.character("\u{fffd}")]
     }
 

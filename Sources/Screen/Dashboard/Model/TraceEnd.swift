@@ -4,9 +4,10 @@ import Picture
 import RaftCore
 import RaftEvents
 
-/// What the dashboard knows at the end of a trace. It is computed while the trace is read, so that End takes no time.
+/// The dashboard's state after the last event of a trace. `replay` computes it while it reads the trace. The key End
+/// then only copies it.
 package struct TraceEnd: Sendable {
-    /// A dashboard that nobody sees.
+    /// This model applies the events, and is never drawn.
     private var model = Model(
         Setup(size: Size(rows: 24, columns: 80), speed: ClockSpeed(rate: 1)), ClusterTraits(), activity: .trace)
     private var batch: [Event] = []
