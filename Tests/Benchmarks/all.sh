@@ -4,10 +4,11 @@
 
 five_times() { Tests/Benchmarks/rounds.py 5 "$@"; }
 
-for name in linearizability looking-back compaction futures views; do
+for name in linearizability what-if compaction futures views; do
     assets/scripts/build.sh swift build --product $name-benchmark
 done
-# These three have rounds of their own.
+# These four have rounds of their own.
+.build/release/what-if-benchmark
 python3 Tests/Benchmarks/launch.py
 python3 Tests/Benchmarks/failover.py
 .build/release/compaction-benchmark snapshot
@@ -19,7 +20,6 @@ five_times python3 Tests/Benchmarks/transfer.py --keys 3000 --value 100000
 $binary bench
 .build/release/compaction-benchmark catch-up
 .build/release/linearizability-benchmark
-.build/release/looking-back-benchmark
 .build/release/futures-benchmark
 # This one comes last, because it fails if something has become too slow.
 Tests/Benchmarks/growth.py $binary .build/release/views-benchmark

@@ -100,8 +100,21 @@ extension CauseSearch {
             leader = change.role == .leader ? node : change.reason == .leaderDiscovered ? change.peer : nil
             return leader != nil
         }
-        guard let discovery, let leader else { return timer }
-        return silence(of: leader, on: node, since: discovery) ?? timer
+        if let discovery, let leader { return silence(of: leader, on: node, since: discovery) ?? timer }
+        return earlierLeader(of: node).flatMap { silence(of: $0, on: node, since: 0) } ?? timer
+    }
+
+    /// Returns the leader that `node` has had since before the first of ``events``: the one that it has last answered,
+    /// or `node` itself if it has sent a leader's message since.
+    private func earlierLeader(of node: NodeID) -> NodeID? {
+        var leader: NodeID?
+        _ = nearest(inLifeOf: node) { index in
+            guard case .sent(let sent) = events[index].kind, sent.message.from == node else { return false }
+            let message = sent.message
+            leader = message.isFromLeader ? node : message.isAnswerToAppend && !message.isRejection ? message.to : nil
+            return leader != nil
+        }
+        return leader
     }
 
     /// Returns the first event after `start` that kept messages of `leader` from `node`: the leader stopped or was

@@ -47,7 +47,8 @@ extension CauseSearch {
 
         /// The index of the event with which the leader lost its majority; `nil` if it can reach one.
         var indexOfLoss: Int? {
-            guard let voters else { return lost.values.min() }
+            // The events may begin after the voters were named. The last loss is then the likely one.
+            guard let voters else { return lost.values.max() }
             let indices = lost.filter { voters.contains($0.key) }.values.sorted()
             let spare = (voters.count - 1) / 2
             return indices.count > spare ? indices[spare] : nil

@@ -1,3 +1,4 @@
+import Basics
 import KeyValue
 import RaftCore
 import RaftEvents
@@ -74,12 +75,8 @@ struct CauseSearch {
         self.event = event
         self.showsDecisions = showsDecisions
         // `events` may also contain events after `event`. They are left out.
-        var (low, high) = (0, events.count)
-        while low < high {
-            let middle = (low + high) / 2
-            if events[middle].sequence < event.sequence { low = middle + 1 } else { high = middle }
-        }
-        self.events = UnsafeBufferPointer(rebasing: events[..<low])
+        let end = events.indices.partitionPoint { events[$0].sequence >= event.sequence }
+        self.events = UnsafeBufferPointer(rebasing: events[..<end])
     }
 
     /// The index of the cause in ``events``; `nil` if no cause was found.

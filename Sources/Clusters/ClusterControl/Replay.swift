@@ -137,7 +137,9 @@ package final class Replay: RunningCluster {
     /// Goes to the end without emitting the events on the way. The caller must know them.
     package func skipToEnd() throws(CommandError) {
         if isOver { throw CommandError(Replay.end) }
-        (index, target, newRates) = (events.count, events.count, [0])
+        index = events.count
+        target = index
+        newRates = [0]
         clock = ClusterClock(rate: 0, from: events.last?.at ?? .zero)
     }
 

@@ -26,7 +26,7 @@ package enum LogInput {
     ) throws
         -> String?
     {
-        let name = path == "-" ? "standard input" : isAnonymous ? "file \((paths.firstIndex(of: path) ?? 0) + 1)" : path
+        let name = isAnonymous && path != "-" ? "file \((paths.firstIndex(of: path) ?? 0) + 1)" : Files.name(of: path)
         let file = try LogFile(path, named: name)
         guard let beginning = try file.next() else {
             return file.isDamaged

@@ -45,8 +45,9 @@ package struct TestOutput {
     private var isInFailure = false
     /// The reasons for a failure that the present test hasn't reported yet. With -v, they come first.
     private var reasons: [String] = []
-    private var splitter = LineSplitter(bytesMax: 64 << 20)
+    private var splitter = LineSplitter(bytesMax: TestOutput.lineBytesMax)
 
+    private static let lineBytesMax = 64 << 20
     private static let linesMax = 200_000
     private static let lengthMax = 500
     private static let reasonsMax = 3

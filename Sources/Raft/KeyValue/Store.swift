@@ -80,7 +80,14 @@ package struct Store: Hashable, Sendable {
     }
 
     /// All keys, in no particular order.
-    package var allKeys: [Bytes] { values.keys.map { $0.bytes } }
+    package var allKeys: AllKeys { AllKeys(rest: values.keys.makeIterator()) }
+
+    /// The keys of a store as it was. Reading them can pause and go on later.
+    package struct AllKeys: Sequence, IteratorProtocol, Sendable {
+        fileprivate var rest: TreeDictionary<Key, Bytes>.Keys.Iterator
+
+        package mutating func next() -> Bytes? { rest.next()?.bytes }
+    }
 
     /// All keys with their values, in no particular order.
     package var pairs: some Sequence<(key: Bytes, value: Bytes)> {

@@ -54,6 +54,8 @@ package struct StoreState: Hashable, Sendable {
     /// True if all keys are known.
     package var isWhole: Bool { isCountExact && hiddenCount == 0 }
 
+    package var knownCount: Int { known.count }
+
     /// The number of keys, known or not.
     package var count: Int { known.count + hiddenCount }
 
@@ -64,7 +66,7 @@ package struct StoreState: Hashable, Sendable {
     package var size: String { isCountExact ? count.of("key", "keys") : count > 0 ? "\(count)+ keys" : "unknown" }
 
     /// All known keys, in no particular order.
-    package var allKeys: [Bytes] { known.allKeys }
+    package var allKeys: Store.AllKeys { known.allKeys }
 
     /// The known keys in no particular order; of a very large store, only some.
     package var someKeys: [Bytes] { known.pairs.prefix(StoreState.searchedMax).map { $0.key } }

@@ -53,10 +53,13 @@ package struct Presenter {
     /// Returns the time that can pass before the script must look at the cluster again; `nil` unless it restores a run.
     func skippableTime(at now: Instant) -> Interval? {
         guard subject.isRestoring, !isOver else { return nil }
-        guard let end = player.endOfSleep else { return .milliseconds(2) }
-        // A longer time would have so many events that a key waits.
-        return min(max(.zero, end - now), .milliseconds(200))
+        return player.endOfSleep.map { min(max(.zero, $0 - now), Presenter.skipInSleep) } ?? Presenter.skipInWait
     }
+
+    /// A longer time would have so many events that a key waits.
+    private static let skipInSleep = Interval.milliseconds(200)
+    /// The script goes on at most this long after its condition has become true.
+    private static let skipInWait = Interval.milliseconds(2)
 
     /// The longest delay: twelve days. A longer wait is split into several.
     private static let delayMax = 1e15

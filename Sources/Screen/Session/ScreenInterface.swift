@@ -99,6 +99,7 @@ final class ScreenInterface: UserInterface {
             isStale = true
             return model.update(message)
         }
+        if isCopyingKeys { isStale = true }
         guard !events.isEmpty else {
             // Time alone can start a movement, such as the count of a follower's silence.
             defer { isStale = isStale || nextMovement == nil && model.moment.isMoving }
@@ -116,6 +117,8 @@ final class ScreenInterface: UserInterface {
         return effects
     }
 
+    private var isCopyingKeys: Bool { model.run.keyCopy?.isCopying == true }
+
     func effect(for successor: Successor) throws(CommandError) -> Effect { try model.effect(for: successor) }
 
     func keepPace() -> Int {
@@ -128,6 +131,7 @@ final class ScreenInterface: UserInterface {
     var descriptors: [Int32] { terminal.descriptors + (audience?.descriptors ?? []) }
 
     var delay: Int64? {
+        if isCopyingKeys { return 0 }
         let drawing = drawingDeadline.map { max(0, $0 - RealTime.now) }
         let keys = model.keyDeadline.map { max(0, $0 - RealTime.now) }
         let subtitle = model.paceDeadline.map { max(0, $0 - RealTime.now) }

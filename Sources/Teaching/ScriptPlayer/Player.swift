@@ -83,6 +83,8 @@ package struct Player {
     var expectations = 0
     var state = State.ready
     var armed = ArmedLines()
+    /// What `wait` has found in the logs so far.
+    private var searches = LogSearches()
     var chaos = Chaos()
     /// The command that the audience has chosen, until it is carried out.
     var chosen: Command?
@@ -150,6 +152,7 @@ package struct Player {
         for event in events {
             auditedState.apply(event)
             performance?.apply(event)
+            searches.apply(event)
             noteAnswer(event)
             for outcome in openCommands.apply(event, given: clusterState) where outcome.isFailure {
                 lines.append("\(outcome.command) → \(outcome.text)")
@@ -168,6 +171,7 @@ package struct Player {
             chaos.handle(events)
             for event in events {
                 performance?.apply(event)
+                searches.apply(event)
                 noteAnswer(event)
             }
             return
@@ -265,7 +269,7 @@ package struct Player {
             state = .ready
         case .awaiting: return clusterState.rate == 0 ? standstill : .waiting(until: nil)
         case .waiting(let condition, let since, let deadline):
-            if condition.holds(for: auditedState) {
+            if condition.truth(for: auditedState, &searches) == true {
                 let length = Interval.milliseconds((cluster.now - since).nanoseconds / 1_000_000)
                 lines.append("wait \(condition) → after \(DurationText.text(of: length))")
                 endElection(on: cluster)

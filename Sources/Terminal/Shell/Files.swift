@@ -14,6 +14,9 @@ package enum Files {
         return String(cString: home) + rest
     }
 
+    /// Returns what a message calls a file.
+    package static func name(of path: String) -> String { path == "-" ? "standard input" : path }
+
     /// The size of the largest text file, such as a script or a list of students.
     package static let textBytesMax = 16 << 20
 
@@ -150,8 +153,8 @@ package enum Files {
 
 extension Failure {
     /// The one message about encodings.
-    package static func notUTF8(_ name: String) -> Failure {
-        Failure("\(name == "-" ? "standard input" : name) is not UTF-8 text: save it as UTF-8")
+    package static func notUTF8(_ path: String) -> Failure {
+        Failure("\(Files.name(of: path)) is not UTF-8 text: save it as UTF-8")
     }
 }
 

@@ -45,7 +45,7 @@ package final class InputFile {
             bytes += block
             if block.count < InputFile.blockSize, offset <= max { return bytes }
         }
-        let name = path == "-" ? "standard input" : path
+        let name = Files.name(of: path)
         throw Failure("\(name) has more than \(max >> 20) MiB, which is the limit: check that it is the right file")
     }
 }

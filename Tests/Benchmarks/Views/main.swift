@@ -1,6 +1,7 @@
 import Canvas
 import ClusterControl
 import Dashboard
+import Moment
 import Platform
 import RaftCore
 
@@ -15,7 +16,7 @@ let views: [(name: String, opening: [Key])] = [
     ("picture", []), ("details", keys("b")), ("time diagram", keys("D")), ("checks", keys("C")),
     ("a node's view", keys("2V")), ("futures", keys("O")), ("causes", keys("e")), ("rules", keys("!")),
     ("a node's page", keys("2") + [.enter]), ("History", keys("L")), ("Clients", keys("a")),
-    ("Logs", [.tab, .tab] + keys("+")), ("Store", [.tab, .tab, .tab] + keys("+")),
+    ("Logs", [.tab] + keys("+")), ("Store", [.tab, .tab] + keys("+")),
 ]
 let moves: [Key] =
     [.left, .left, .right, .up, .down, .pageUp, .pageDown, .home, .right] + keys(")) R((") + [.end] + keys("/12")
@@ -23,6 +24,13 @@ let moves: [Key] =
 
 /// In milliseconds. The benchmark has only one thread, and `clock` counts microseconds.
 func cpuTime() -> Double { Double(clock()) / 1e3 }
+
+func timeOfFrame(after message: DashboardMessage, in model: inout Model) -> Double {
+    let start = cpuTime()
+    _ = model.update(message)
+    _ = model.view()
+    return cpuTime() - start
+}
 
 var workload = Workload()
 let amount = CommandLine.arguments.last.flatMap { Int($0) } ?? 1
@@ -34,11 +42,13 @@ default: throw CommandError("name traffic, idle or keys, and a number")
 }
 for (name, opening) in views {
     var model = workload.model
-    let times = (opening + moves).map { key in
-        let start = cpuTime()
-        _ = model.update(.key(key))
-        _ = model.view()
-        return (key: key, milliseconds: cpuTime() - start)
+    var times: [(key: Key, milliseconds: Double)] = []
+    for key in opening + moves {
+        times.append((key, timeOfFrame(after: .key(key), in: &model)))
+        // A key can start work that goes on in later frames.
+        while model.run.keyCopy?.isCopying == true {
+            times.append((key, timeOfFrame(after: .events([], now: model.run.presentNow), in: &model)))
+        }
     }
     guard let slowest = times.max(by: { $0.milliseconds < $1.milliseconds }) else { continue }
     print(name, slowest.key, slowest.milliseconds, separator: "\t")

@@ -142,6 +142,21 @@ struct ChainTests {
             ])
     }
 
+    @Test(
+        "an election is traced to its fault, even if the old leader's own election is no longer among the events",
+        arguments: ["kill 1", "isolate 1"])
+    func electionAfterLongReign(fault: String) throws {
+        let script = "cluster 3\ntimeout 1\nwait leader 1\nsleep 1s\n\(fault)\nsleep 2s"
+        let events = try ScriptTrace.events(playing: script)
+        let command = try #require(events.lastIndex { if case .command = $0.kind { true } else { false } })
+        let recent = events.drop { $0.at < events[command].at - .milliseconds(500) }
+        let elections = recent.filter {
+            if case .node(_, _, .raft(.roleChanged(let change))) = $0.kind { change.role != .follower } else { false }
+        }
+        #expect(elections.contains { $0.chain(among: recent).last == events[command] })
+        for event in elections { #expect(event.chain(among: recent) == event.chain(among: events)) }
+    }
+
     @Test("the causes of an answer lead back through the majority to the client's command")
     func write() throws {
         let chain = try outline(

@@ -1,5 +1,6 @@
 import Canvas
 import ClusterControl
+import KeyValue
 import Picture
 import RaftCore
 import RaftEvents
@@ -46,12 +47,46 @@ struct ManyEventsTests {
         show(events.dropFirst(50), in: &played)
         var end = TraceEnd()
         for event in events { end.add(event) }
+        end.flush()
         #expect(jumped.update(.key(.end)) == [.session(.jumpToEndOfTrace)])
         _ = jumped.update(.jumped(to: end))
         for key in [Key.left, .character("("), .character("D"), .home] {
             _ = (played.update(.key(key)), jumped.update(.key(key)))
             #expect(jumped.view().text == played.view().text)
         }
+    }
+
+    /// Gives each node a store with these keys, as a snapshot would.
+    private func install(_ numbers: Range<Int>, in model: inout Model) {
+        var store = Store()
+        for number in numbers { _ = store.apply(.set(key: Bytes("k\(number)".utf8), value: Bytes("v".utf8))) }
+        for node in model.present.nodes {
+            var state = NodeKeyframe(
+                incarnation: Incarnation(1), role: .follower, vote: nil, leader: nil, commit: .zero, applied: .zero,
+                durable: .zero, log: [], timer: nil, peers: [], store: [], storeCount: store.count)
+            state.wholeStore = store
+            let kind = Event.Kind.node(node.id, node.term, .state(state))
+            show([Event(at: model.run.presentNow, sequence: model.present.sequence + 1, kind: kind)], in: &model)
+        }
+    }
+
+    @Test("the keys of a large store are listed in parts, with progress, and the list follows the store")
+    func largeStore() {
+        var model = Model(setup, ClusterTraits())
+        show(events.prefix { $0.at < .zero + .milliseconds(100) }, in: &model)
+        func finishCopy() { while model.run.keyCopy?.isCopying == true { _ = model.update(.silence) } }
+        install(10_000..<22_000, in: &model)
+        for key in [Key.tab, .tab, .character("+")] { _ = model.update(.key(key)) }
+        #expect(model.view().text.contains("listing the keys: 83 %"))
+        finishCopy()
+        _ = model.update(.key(.end))
+        #expect(model.view().text.contains("–12000 of 12000 keys") && model.view().text.contains("k21999"))
+        install(10_000..<22_001, in: &model)
+        finishCopy()
+        _ = model.update(.key(.end))
+        #expect(model.view().text.contains("of 12001 keys") && model.view().text.contains("k22000"))
+        _ = model.update(.key(.tab))
+        #expect(model.run.keyCopy == nil)
     }
 
     @Test("the time diagram reaches back over quiet chapters of the timeline, and follows the moment into the past")

@@ -65,7 +65,9 @@ package struct LogTime: Hashable, Sendable {
     /// Returns the number of days since 1970-01-01 in the Gregorian calendar.
     static func day(_ year: Int, _ month: Int, _ day: Int) -> Int {
         var parts = tm()
-        (parts.tm_year, parts.tm_mon, parts.tm_mday) = (Int32(year - 1_900), Int32(month - 1), Int32(day))
+        parts.tm_year = Int32(year - 1_900)
+        parts.tm_mon = Int32(month - 1)
+        parts.tm_mday = Int32(day)
         return Int(timegm(&parts)) / 86_400
     }
 

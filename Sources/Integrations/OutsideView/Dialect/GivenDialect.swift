@@ -11,7 +11,7 @@ package struct GivenDialect {
     /// Reads the file, if there is one.
     package init(path: String?) throws {
         guard let path else { return }
-        let text = try Files.read(path)
+        let text = try Files.readExactly(path)
         do { corrections = try DialectCorrections(parsing: text) } catch { throw Failure("\(path), \(error)") }
         self.path = path
         self.text = text

@@ -3,7 +3,6 @@ import ClusterControl
 import Dashboard
 import GoLab
 import Moment
-import RaftAudit
 import RaftEvents
 import Session
 import Shell
@@ -39,18 +38,14 @@ struct ReplayTrace: ParsableCommand {
     func run() throws {
         IgnoredOptions("--speed", if: screen.plain, because: "--plain prints all events at once").report()
         var events: [Event] = []
-        var audit = Audit()
         var end = TraceEnd()
         let trace = try TraceReader.read(file, bytesMax: ReplayTrace.bytesMax) { event in
             if !screen.plain { end.add(event) }
             events.append(event)
-            audit.check(event.kind, sequence: event.sequence)
         }
-        audit.finish()
+        end.flush()
         // Text can be read at any pace, so without a screen the replay doesn't stop at a broken property.
-        let stop =
-            screen.plain
-            ? events.last?.sequence : (audit.firstFinding(besides: [])?.sequence ?? events.lastMoment?.sequence)
+        let stop = screen.plain ? events.last?.sequence : end.firstViolation ?? events.lastMoment?.sequence
         let rate = screen.plain ? 1 : speed?.rate ?? (ReplayTrace.isSlow(events) ? 1 : 0.1)
         let replay = Replay(events, stoppingAt: stop, speed: rate)
         let source: ClusterSource = { request in

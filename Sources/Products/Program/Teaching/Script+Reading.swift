@@ -6,7 +6,7 @@ extension Script {
     ///
     /// - Throws: ``Failure`` if it can't be read.
     static func read(_ file: String, nodes: Int?) throws -> Script {
-        let name = file == "-" ? "standard input" : file
+        let name = Files.name(of: file)
         let bytes = try Files.textBytes(file)
         let text = String(decoding: bytes, as: UTF8.self)
         let script: Script

@@ -45,7 +45,7 @@ struct ShowFutures: DashboardCommand {
     func run() throws {
         let isPiped = isatty(STDIN_FILENO) == 0
         let hasOnlyOptions = logs.allSatisfy { $0.prefix { $0 != " " }.contains("=") }
-        let input = hasOnlyOptions && isPiped ? [([try Files.read("-")] + logs).joined(separator: "\n")] : logs
+        let input = hasOnlyOptions && isPiped ? [([try Files.readExactly("-")] + logs).joined(separator: "\n")] : logs
         let reading: BoardReading
         do { reading = try BoardReading(arguments: input) } catch { throw Failure(error.description) }
         reading.notes.forEach(Console.report)

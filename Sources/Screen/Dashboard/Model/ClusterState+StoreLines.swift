@@ -73,7 +73,9 @@ extension StoreState {
     }
 
     private func firstKeys(differingFrom other: StoreState) -> [Bytes] {
-        let keys = Set(allKeys + other.allKeys).filter { differs(from: other, in: $0) }
-        return Array(keys.sorted { $0.lexicographicallyPrecedes($1) }.prefix(StoreListing.keysMax))
+        var first = FirstKeys(StoreListing.keysMax) { $0.lexicographicallyPrecedes($1) }
+        for key in allKeys where differs(from: other, in: key) { first.add(key) }
+        for key in other.allKeys where self[key] == nil && differs(from: other, in: key) { first.add(key) }
+        return first.sorted
     }
 }

@@ -107,6 +107,7 @@ package struct Model: Sendable {
             run.chronicle.log.add(error.description, at: run.presentNow, weight: .normal)
         }
         run.updateLens()
+        run.updateKeyCopy()
         if needsLookAtPast(after: message) { effects.insert(lookAtPast, at: 0) }
         run.heldIndex = run.past?.index
         return effects

@@ -1,6 +1,7 @@
 import Canvas
 import Moment
 import Picture
+import RaftAudit
 import RaftCore
 import RaftEvents
 
@@ -23,16 +24,20 @@ package struct TraceEnd: Sendable {
         if batch.count == TraceEnd.batchMax { flush() }
     }
 
-    private mutating func flush() {
+    /// Applies the events that are still missing. Call this after the last one.
+    package mutating func flush() {
         if let now = batch.last?.at { _ = model.update(.events(batch, now: now)) }
         batch = []
     }
 
-    fileprivate var run: Run {
-        var whole = self
-        whole.flush()
-        return whole.model.run
+    /// The number of the event that has first broken a property.
+    package var firstViolation: UInt64? {
+        var audit = run.chronicle.auditedState.audit
+        audit.finish()
+        return audit.firstFinding(besides: [])?.sequence
     }
+
+    fileprivate var run: Run { model.run }
 }
 
 extension Model {

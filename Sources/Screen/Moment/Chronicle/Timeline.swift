@@ -40,6 +40,9 @@ package struct Timeline: RandomAccessCollection, Sendable {
 
     /// The number of chapters whose events fill the limit. Such a chapter has up to 8,400 events.
     private static let chaptersMax = 40
+    private static let earlierChaptersMax = 3
+    /// The number of changes whose messages fill the widest time diagram.
+    private static let changesInDiagram = 500
 
     init(bytesMax: Int = PastLimit.timelineBytes, chapterBytes: Int? = nil) {
         self.bytesMax = bytesMax
@@ -112,11 +115,14 @@ package struct Timeline: RandomAccessCollection, Sendable {
 
     func window(upTo end: Int) -> EventWindow { EventWindow(startIndex..<end) { self[$0] } }
 
-    /// Returns the chapter of an event, with the nearest ones in which the picture has changed: three before it, and one
-    /// after it. They fill any time diagram, and are read in the time of a key.
+    /// Returns the chapter of an event, with the nearest ones in which the picture has changed: one after it, and before
+    /// it as many as fill a time diagram, but at most three. They are read in the time of a key.
     func busyChapters(around index: Int) -> [Chapter] {
         let here = chapterNumber(at: index)
-        let earlier = chapters[..<here].filter { !$0.changes.isEmpty }.suffix(3)
+        var earlier = chapters[..<here].filter { !$0.changes.isEmpty }.suffix(Timeline.earlierChaptersMax)
+        while earlier.dropFirst().reduce(0, { $0 + $1.changes.count }) >= Timeline.changesInDiagram {
+            earlier.removeFirst()
+        }
         let later = chapters[(here + 1)...].filter { !$0.changes.isEmpty }.prefix(1)
         return earlier + [chapters[here]] + later
     }

@@ -40,6 +40,7 @@ package struct Run: Sendable {
     @Indirect package var whatIfStart: Past?
     /// The focus, the selected node and the scroll positions of the panes.
     package var viewport: Viewport = Viewport()
+    @Indirect package internal(set) var keyCopy: KeyCopy?
     /// Whether a node was selected by the last key or click, so that its actions are offered.
     package var showsNodeActions: Bool = false
     package var glide: Glide = Glide()

@@ -157,12 +157,13 @@ package struct StoreComparison {
         return (keys, columns)
     }
 
-    /// The keys of the newest store, and those that only other nodes have, in no particular order. Of a very large store
-    /// that is behind, only some are compared, with those that have changed last.
-    package var allKeys: [Bytes] {
-        guard let newest else { return [] }
+    /// The keys of the enlarged Store: those of the newest store, and those that only other nodes have. Of a very large
+    /// store that is behind, only some are compared, with those that have changed last.
+    package var listedKeys: (store: StoreState, others: Set<Bytes>) {
+        if let store = state.clientStore { return (store, []) }
+        guard let newest else { return (StoreState(), []) }
         let candidates = changed.keys + others.flatMap { $0.someKeys } + unapplied
-        return newest.allKeys + Set(candidates.filter { newest[$0] == nil && exists($0) })
+        return (newest, Set(candidates.filter { newest[$0] == nil && exists($0) }))
     }
 
     private func exists(_ key: Bytes) -> Bool {

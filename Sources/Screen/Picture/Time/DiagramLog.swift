@@ -16,7 +16,7 @@ package struct DiagramLog: Sendable {
     package let startIndex: Int
     package private(set) var endIndex: Int
     package private(set) var decisions: [Decision] = []
-    /// The nodes' state. Messages aren't applied to it.
+    /// The nodes' state. Messages and writes to the stores aren't applied to it.
     private var state: ClusterState
     private var arrows = ArrowRecorder()
     private var phases: [NodeID: [TimeDiagram.Phase]] = [:]
@@ -81,6 +81,7 @@ package struct DiagramLog: Sendable {
             beginnings.append(moment.index)
             skippedRules = []
             for node in state.nodes { notePhase(of: node.id, at: moment, isForced: true) }
+        case .node(_, _, .applied): break
         case .node(let node, _, let nodeEvent):
             state.apply(event)
             notePhase(of: node, after: nodeEvent, at: moment)

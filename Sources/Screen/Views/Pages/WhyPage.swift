@@ -102,7 +102,7 @@ package struct WhyPage: View {
 
     private static let causesMax = 40
     /// The number of events before an event among which its causes are looked for, so that no key waits.
-    private static let searchedMax = 100_000
+    private static let searchedMax = 50_000
 
     /// Returns the checks to which the event at `index` belongs, if there are any.
     func checkLines(at index: Int, columns: Int) -> [Page.Line] {

@@ -13,8 +13,6 @@ struct EnlargedStore: View {
     let list: KeyList
     private let area: Rect
     private let stores: StoreComparison
-    /// The number of keys without the filter.
-    private let total: Int
 
     /// The room for `n1 stale`.
     private static let valueWidthMin = 8
@@ -22,21 +20,25 @@ struct EnlargedStore: View {
     init(_ moment: Moment, in area: Rect) {
         self.moment = moment
         self.area = area
-        let state = moment.clusterState
-        stores = StoreComparison(state, moment.run.shownRecent)
-        let keys = state.clientStore?.allKeys ?? stores.allKeys
-        total = keys.count
-        list = KeyList(keys, at: moment.run.viewport.keyList, pageLength: EnlargedStore.pageLength(in: area))
+        let stores = StoreComparison(moment.clusterState, moment.run.shownRecent)
+        self.stores = stores
+        list = KeyList(at: moment.run.viewport.keyList, pageLength: EnlargedStore.pageLength(in: area)) { add in
+            if let copy = moment.run.keyCopy { return copy.forEach(add) }
+            let (store, others) = stores.listedKeys
+            store.allKeys.forEach(add)
+            others.forEach(add)
+        }
     }
 
     static func pageLength(in area: Rect) -> Int { max(1, area.size.rows - 1) }
 
     /// The text after the title.
     var note: String {
+        if let percent = moment.run.keyCopy?.percent { return "listing the keys: \(percent) %" }
         let isWhole = clusterState.nodes.allSatisfy { !$0.isRunning || $0.store.isWhole }
         let part = list.range.count < list.count ? "\(list.range.lowerBound + 1)–\(list.range.upperBound) of " : ""
         let filter = viewport.keyList.filter
-        let matching = filter.isEmpty ? "" : " with \"\(filter.cut(to: 20))\", of \(total)"
+        let matching = filter.isEmpty ? "" : " with \"\(filter.cut(to: 20))\", of \(list.total)"
         let foreign = clusterState.foreignKeys.isEmpty ? "" : "; ? another client's: not checked"
         let count = isWhole ? list.count.of("key", "keys") : list.count.of("known key", "known keys")
         return part + count + matching + foreign

@@ -2,11 +2,15 @@ import KeyValue
 import Moment
 import Picture
 
-/// A page of a store's keys in ascending order, the traffic's keys last. Only the keys near the page are sorted, because a store can have a
-/// million.
+/// A page of a store's keys in ascending order, the traffic's keys last. A store can have a million keys, so each is read
+/// only once, and only those near the page and at the end are sorted.
 package struct KeyList {
-    /// The keys that pass the filter, in no particular order.
-    private let all: [Bytes]
+    /// The number of keys without the filter.
+    let total: Int
+    /// The number of keys that pass the filter.
+    let count: Int
+    /// The keys of the last page, the last one first.
+    private let last: [Bytes]
     private let position: KeyListPosition
     package let pageLength: Int
     /// The page's keys, and up to two pages on each side.
@@ -16,20 +20,29 @@ package struct KeyList {
     /// The page's positions in ``near``.
     private let page: Range<Int>
 
-    init(_ keys: [Bytes], at position: KeyListPosition, pageLength: Int) {
+    init(at position: KeyListPosition, pageLength: Int, forEachKey: (_ add: (Bytes) -> Void) -> Void) {
         self.position = position
         self.pageLength = pageLength
-        all = position.filter.isEmpty ? keys : keys.filter(KeyPattern(position.filter).matches)
+        let pattern = KeyPattern(position.filter)
         var earlier = FirstKeys(2 * pageLength) { $1.isListed(before: $0) }
         var later = FirstKeys(2 * pageLength) { $0.isListed(before: $1) }
-        for key in all { key.isListed(before: position.first) ? earlier.add(key) : later.add(key) }
+        var last = FirstKeys(pageLength) { $1.isListed(before: $0) }
+        var total = 0
+        forEachKey { key in
+            total += 1
+            guard pattern.matches(key) else { return }
+            key.isListed(before: position.first) ? earlier.add(key) : later.add(key)
+            last.add(key)
+        }
+        self.total = total
+        self.last = last.sorted
+        count = last.seen
         let before = earlier.sorted
         near = before.reversed() + later.sorted
         offset = earlier.seen - before.count
         page = near.indices.dropFirst(min(before.count, max(0, near.count - pageLength))).prefix(pageLength)
     }
 
-    var count: Int { all.count }
     var keys: [Bytes] { Array(near[page]) }
     /// The positions of ``keys`` in the whole list.
     var range: Range<Int> { offset + page.lowerBound..<offset + page.upperBound }
@@ -43,10 +56,8 @@ package struct KeyList {
         var next = KeyListPosition(filter: position.filter)
         guard let chosen, step >= -pageLength else { return next }
         guard step <= pageLength else {
-            var last = FirstKeys(pageLength) { $1.isListed(before: $0) }
-            for key in all { last.add(key) }
-            next.first = last.sorted.last ?? []
-            next.chosen = last.sorted.first ?? []
+            next.first = last.last ?? []
+            next.chosen = last.first ?? []
             return next
         }
         let first = max(0, min(page.lowerBound + step, near.count - pageLength))

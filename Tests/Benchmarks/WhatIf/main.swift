@@ -7,6 +7,8 @@ import Moment
 import RaftCore
 import RaftEvents
 
+// Measures how long it takes to start a what-if on real nodes: `what-if-benchmark`.
+
 /// Returns the times from the key to the first frame of a what-if, at moments all over the timeline.
 ///
 /// - Parameter count: The number of events that five real nodes have had before, under load.
@@ -45,4 +47,10 @@ func whatIfTimes(afterEvents count: UInt64) throws -> [Duration] {
             _ = copy.view()
         }
     }
+}
+
+// An idle dashboard has about 2,700 events in a minute.
+for (age, count) in [("one minute", 2_700 as UInt64), ("two hours", 324_000), ("ten hours", 1_620_000)] {
+    let times = try whatIfTimes(afterEvents: count).map { Int($0 / .milliseconds(1)) }.sorted()
+    print("a what-if after the events of \(age) starts in \(times[times.count / 2]) ms, \(times.last ?? 0) at most")
 }
