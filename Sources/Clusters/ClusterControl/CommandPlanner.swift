@@ -1,4 +1,5 @@
 import Basics
+import HashTreeCollections
 import KeyValue
 import RaftCore
 import RaftEvents
@@ -31,7 +32,8 @@ package struct CommandPlanner: Sendable {
     package internal(set) var chaosFault: ChaosFault = ChaosFault()
     /// The command that has caused ``chaosFault``.
     var chaosCommand: Command?
-    private var lastWrites: [String: Request] = [:]
+    /// Each command works on a copy of the planner, so this is a persistent collection.
+    private var lastWrites: TreeDictionary<String, Request> = [:]
     package private(set) var load: Load?
 
     package var isFrozen: Bool { faults.isFrozen }

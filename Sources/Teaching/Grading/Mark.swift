@@ -49,11 +49,18 @@ struct Mark: Codable, Sendable {
         lines += ["Is this the right file? \(other.prefix(1).uppercased() + other.dropFirst())."]
     }
 
+    /// A script that needs more of the simulator's turns isn't tried with other tasks: it would hold up the class.
+    private static let turnsForOtherTask = 10_000
+
     /// Returns a remark if the script solves the task without its variant, or another built-in task.
     private static func otherTask(solvedBy text: String, besides task: ChosenTask) -> String? {
         func solves(_ other: Script?) -> Bool {
             guard let other, let script = try? Script(parsing: text, nodes: other.nodes) else { return false }
-            return (try? Assessment(of: script, by: other))?.isPassed == true
+            guard other.offences(in: script).isEmpty else { return false }
+            // Nearly all tasks fail with the first seed.
+            var first = Attempt(script, at: other, seed: Assessment.seeds.lowerBound)
+            first.play(turns: turnsForOtherTask)
+            return first.outcome != nil && first.isPassed && (try? Assessment(of: script, by: other))?.isPassed == true
         }
         if task.variant != nil, solves(task.original) { return "it solves this task without the variant" }
         return HomeworkTask.all.first { other in

@@ -57,7 +57,8 @@ extension Player {
             state = .waiting(condition, since: now, until: now + timeout)
             repeatElection(on: cluster)
         case .expect(let condition):
-            let actual = condition.holds(for: auditedState) ? nil : condition.actual(for: auditedState)
+            let isTrue = condition.truth(for: auditedState, &searches) == true
+            let actual = isTrue ? nil : condition.actual(for: auditedState)
             checks.append(Check(line: line, condition: condition, actual: actual))
             if let actual {
                 return continuesAfterFailures

@@ -83,8 +83,8 @@ package struct Player {
     var expectations = 0
     var state = State.ready
     var armed = ArmedLines()
-    /// What `wait` has found in the logs so far.
-    private var searches = LogSearches()
+    /// What `wait` and `expect` have found in the logs so far.
+    var searches = LogSearches()
     var chaos = Chaos()
     /// The command that the audience has chosen, until it is carried out.
     var chosen: Command?

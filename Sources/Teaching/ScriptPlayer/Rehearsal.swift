@@ -12,11 +12,15 @@ package struct Rehearsal {
     /// The cluster's time at which the script is stopped; `nil` until it plays.
     private var end: Instant?
     private var eventCount = 0
+    /// The number of times that a part of a `when` line's condition has waited through an event.
+    private var checkCount = 0
     private var idleTurns = 0
 
     /// The longest time that a script can take, on the cluster's clock.
     private static let timeMax = Interval.seconds(600)
     private static let eventsMax = 500_000
+    /// That is enough for 30 simple conditions through all events.
+    private static let checksMax = 15_000_000
     /// If the player has waited this many times in a row without an event, nothing more can happen.
     private static let idleTurnsMax = 100
 
@@ -65,16 +69,20 @@ package struct Rehearsal {
             look(event, auditedState)
         }
         eventCount += events.count
+        checkCount += events.count * player.armed.waiting.reduce(0) { $0 + $1.condition.partCount }
         let step = player.advance(on: cluster, given: auditedState)
         _ = player.takeLines()
         guard case .waiting(let moment) = step else { return step }
         idleTurns = events.isEmpty ? idleTurns + 1 : 0
-        if cluster.now >= end || eventCount > Rehearsal.eventsMax || idleTurns > Rehearsal.idleTurnsMax {
-            let limit =
-                eventCount > Rehearsal.eventsMax
-                ? "cause \(Rehearsal.eventsMax) events" : "take 10 minutes of the cluster's time"
-            return .finished(.failed(line: player.line, "this takes too long: a script can \(limit)"))
+        guard let limit = exceededLimit(isLate: cluster.now >= end) else {
+            return .waiting(until: min(moment ?? end, end))
         }
-        return .waiting(until: min(moment ?? end, end))
+        return .finished(.failed(line: player.line, "this takes too long: a script can \(limit)"))
+    }
+
+    private func exceededLimit(isLate: Bool) -> String? {
+        if eventCount > Rehearsal.eventsMax { return "cause \(Rehearsal.eventsMax) events" }
+        if checkCount > Rehearsal.checksMax { return "check the conditions of when \(Rehearsal.checksMax) times" }
+        return isLate || idleTurns > Rehearsal.idleTurnsMax ? "take 10 minutes of the cluster's time" : nil
     }
 }

@@ -2,7 +2,7 @@ import Platform
 
 /// A file that is read in blocks, or standard input for `-`.
 package final class InputFile {
-    private let path: String
+    private let name: String
     private let file: Int32
     /// The size in bytes; `nil` for a pipe or a device.
     package let size: Int?
@@ -11,11 +11,13 @@ package final class InputFile {
 
     private static let blockSize = 1 << 20
 
+    /// - Parameter name: What errors call the file, if not by its path.
     /// - Throws: ``Failure``. So do all functions.
-    package init(_ path: String) throws {
-        self.path = path
+    package init(_ path: String, named name: String? = nil) throws {
+        let name = name ?? Files.name(of: path)
+        self.name = name
         file = path == "-" ? STDIN_FILENO : open(path, O_RDONLY | O_CLOEXEC)
-        guard file >= 0 else { throw Failure("can't read \(path): \(SystemError())") }
+        guard file >= 0 else { throw Failure("can't read \(name): \(SystemError())") }
         var status = stat()
         size = fstat(file, &status) == 0 && status.st_mode & S_IFMT == S_IFREG ? Int(status.st_size) : nil
     }
@@ -28,7 +30,7 @@ package final class InputFile {
             while count < InputFile.blockSize {
                 let length = read(file, buffer.baseAddress?.advanced(by: count), InputFile.blockSize - count)
                 if length < 0, errno == EINTR { continue }
-                guard length >= 0 else { throw Failure("can't read \(path): \(SystemError())") }
+                guard length >= 0 else { throw Failure("can't read \(name): \(SystemError())") }
                 guard length > 0 else { return }
                 count += length
             }
@@ -45,7 +47,6 @@ package final class InputFile {
             bytes += block
             if block.count < InputFile.blockSize, offset <= max { return bytes }
         }
-        let name = Files.name(of: path)
         throw Failure("\(name) has more than \(max >> 20) MiB, which is the limit: check that it is the right file")
     }
 }

@@ -92,6 +92,16 @@ struct GraderTests {
         }
     }
 
+    @Test("a script whose armed conditions would take minutes to check is stopped", .long)
+    func costlyConditions() throws {
+        let condition = Array(repeating: "term 1 = 99", count: 150).joined(separator: " and ")
+        let text = String(repeating: "when \(condition) do heal\n", count: 30) + "sleep 60s"
+        var attempt = Attempt(
+            try Script(parsing: text, nodes: 3), at: try Script(parsing: "expect safe", nodes: 3), seed: 1)
+        attempt.play()
+        #expect(attempt.failure?.hasSuffix("a script can check the conditions of when 15000000 times") == true)
+    }
+
     @Test("forbidden commands and a wrong cluster size are reported with their lines")
     func offences() throws {
         let task = try Script(parsing: "cluster 5\nforbid boot rule \"get KEY local\"\nexpect leader", nodes: nil)

@@ -160,6 +160,15 @@ extension Condition {
         }
     }
 
+    /// The number of conditions that `and` joins.
+    package var partCount: Int {
+        switch self {
+        case .not(let condition): condition.partCount
+        case .and(let one, let other): one.partCount + other.partCount
+        default: 1
+        }
+    }
+
     /// Whether a message can change the condition. The audit checks messages, too.
     private var seesMessages: Bool {
         switch self {

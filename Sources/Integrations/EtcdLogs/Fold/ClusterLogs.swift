@@ -1,3 +1,5 @@
+import Basics
+
 /// The timelines of one cluster's members, on a common clock.
 struct ClusterLogs: Sendable {
     private(set) var timelines: [MemberTimeline]
@@ -52,7 +54,10 @@ struct ClusterLogs: Sendable {
         news.sort { $0.isBefore($1) }
     }
 
-    subscript(id: String) -> MemberTimeline? { timelines.first { $0.id == id } }
+    subscript(id: String) -> MemberTimeline? {
+        let index = timelines.indices.partitionPoint { timelines[$0].id >= id }
+        return index < timelines.count && timelines[index].id == id ? timelines[index] : nil
+    }
 
     /// The members that a line has removed, and none has added since.
     var removed: Set<String> {

@@ -29,6 +29,10 @@ struct MemberTimeline: Sendable {
     private(set) var news: [LogLine] = []
     /// The starts among them whose time is known.
     private var starts: [LogLine] = []
+    /// Those about a slow disk or a late heartbeat.
+    private(set) var delays: [LogLine] = []
+    /// Those that name the leader of a term.
+    private(set) var leaders: [Int: [LogLine]] = [:]
 
     /// The time for which a probe can repeat an old failure.
     private static let probeDelay = 10.0
@@ -123,6 +127,11 @@ struct MemberTimeline: Sendable {
             }
             news.append(line)
             if line.event.isStart, line.knownTime != nil { starts.append(line) }
+            switch line.event {
+            case .slowSync, .lateHeartbeat: delays.append(line)
+            case .leader(_, let term, _): leaders[term, default: []].append(line)
+            default: break
+            }
         }
     }
 }

@@ -122,15 +122,15 @@ struct ElectionRules {
     }
 
     /// Returns the lines about delays that overlap the election. Such a line comes at the delay's end.
-    private func delays(of member: String, _ subject: EtcdEvent) -> [LogLine] {
-        (logs[member]?.news(from: loss - ElectionRules.timeout, to: moment + ElectionRules.delayMax) ?? []).filter {
+    private func delays(of member: MemberTimeline?, _ subject: EtcdEvent) -> [LogLine] {
+        (member?.delays.between(loss - ElectionRules.timeout, moment + ElectionRules.delayMax) ?? []).filter {
             let seconds = $0.event.seconds ?? 1
             return $0.event.subject == subject && seconds > ElectionRules.delayMin && $0.moment - seconds <= moment
         }
     }
 
     private var slowDisk: [Fit] {
-        let followers = logs.timelines.filter { $0.id != old }.flatMap { delays(of: $0.id, .slowSync(nil)) }
+        let followers = logs.timelines.filter { $0.id != old }.flatMap { delays(of: $0, .slowSync(nil)) }
         let text =
             Set(followers.map(\.writer)).count > 1
             ? "the disks of followers such as @ were" : "the disk of @, a follower, was"
@@ -139,7 +139,7 @@ struct ElectionRules {
         }
         let unknown = Fit(
             cause: .slowDisk, text: "the disk of @ was too slow", check: .disk, lines: unsigned, likelihood: .likely)
-        return fit(.slowDisk, "the disk of @ was too slow", .disk, .stated, delays(of: old, .slowSync(nil)))
+        return fit(.slowDisk, "the disk of @ was too slow", .disk, .stated, delays(of: logs[old], .slowSync(nil)))
             + fit(.slowDisk, "\(text) too slow", .disk, .likely, followers, member: followers.first?.writer)
             + (unsigned.isEmpty ? [] : [unknown])
     }
@@ -188,9 +188,9 @@ struct ElectionRules {
     /// A leader that was paused sends its heartbeats late, or still believes that it leads long after the election.
     private var stall: [Fit] {
         let start = election.line.moment + election.line.time.slack + ElectionRules.delayMin
-        let later = logs[old]?.news(from: start, to: moment + ElectionRules.delayMax) ?? []
+        let later = logs[old]?.leaders[election.term]?.between(start, moment + ElectionRules.delayMax) ?? []
         let awakenings = later.filter { $0.event == .leader(election.leader, term: election.term, after: old) }
-        let lines = delays(of: old, .lateHeartbeat(nil)) + awakenings
+        let lines = delays(of: logs[old], .lateHeartbeat(nil)) + awakenings
         return fit(.stall, "@ stood still: it was paused, or got no CPU time", .load, .likely, lines)
     }
 

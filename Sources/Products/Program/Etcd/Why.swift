@@ -83,12 +83,13 @@ struct Why: ParsableCommand {
             }
             if !json { Console.report("only the elections at \(at) are counted and shown") }
         }
+        // Extracts of one cluster's logs may not name each other's members.
+        let isApart = clusters.allSatisfy(\.listsVoters)
+        var earlierNames: Set<String> = []
         for (index, cluster) in clusters.enumerated() {
             let report = WhyReport(cluster, isAnonymous: anonymous)
             if index > 0, !json { Console.print("") }
             if clusters.count > 1, !json {
-                // Extracts of one cluster's logs may not name each other's members.
-                let isApart = clusters.allSatisfy(\.listsVoters)
                 let doubt =
                     isApart
                     ? []
@@ -97,9 +98,7 @@ struct Why: ParsableCommand {
                         "",
                     ]
                 let title = "# \(isApart ? "Cluster" : "Part") \(index + 1) of \(clusters.count): \(report.memberNames)"
-                let isSuccessor = clusters[..<index].contains {
-                    WhyReport($0).memberNames == WhyReport(cluster).memberNames
-                }
+                let isSuccessor = !earlierNames.insert(WhyReport(cluster).memberNames).inserted
                 let remark = [
                     "These members came earlier, with the same names and other IDs, as before a restore.", "",
                 ]

@@ -93,7 +93,7 @@ extension Action {
         }
         .label(.help, text: "List the whole history"),
         Action(.first, does: "Go to the first event that is kept.") {
-            if $0.run.past?.index == $0.run.chronicle.firstIndex { $0.say("this is the first event") }
+            if $0.run.past?.index == $0.run.chronicle.firstIndex { $0.say($0.run.sentenceAtBeginning) }
             $0.run.showMoment(after: 0)
         }
         .label(.bar) { $0.isPast ? "first" : nil }

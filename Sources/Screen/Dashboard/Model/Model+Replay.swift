@@ -28,7 +28,8 @@ extension Model {
             return Notice(ending.text.replacing("The lesson", with: "The replay"), isTrouble: true)
         }
         let parts = run.chronicle.transcript.differences(from: script, in: present).map { $0 == "keys" ? "store" : $0 }
-        guard !parts.isEmpty else { return Notice("your commands were repeated on new nodes, so elections may differ") }
+        let caveat = present.hasTrafficWrites ? "with only the start of the traffic" : "so elections may differ"
+        guard !parts.isEmpty else { return Notice("your commands were repeated on new nodes, \(caveat)") }
         return Notice("the replay differs from the saved run in its \(parts.joined(separator: ", "))", isTrouble: true)
     }
 

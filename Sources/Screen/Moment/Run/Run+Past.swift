@@ -84,12 +84,16 @@ extension Run {
             showEvent(at: chronicle.firstIndex)
             return nil
         }
-        guard !earlier.isEmpty else {
-            return chronicle.log.lines.first?.index ?? 0 > chronicle.firstIndex || chronicle.timeline.startIndex > 0
-                ? "earlier events are no longer kept" : "this is the first event"
-        }
+        guard !earlier.isEmpty else { return sentenceAtBeginning }
         showEvent(at: earlier[max(0, earlier.count - count)])
         return nil
+    }
+
+    /// The reason why the past ends at its first moment.
+    package var sentenceAtBeginning: String {
+        let hasDropped =
+            chronicle.log.lines.first?.index ?? 0 > chronicle.firstIndex || chronicle.timeline.startIndex > 0
+        return hasDropped ? "earlier events are no longer kept" : "this is the first event"
     }
 
     /// Goes to the next stop. Without a filter, the present takes the place of the last one.

@@ -102,5 +102,8 @@ done
 says 'logs: etcd-n1, term' "$folder/pods"
 head -c 900 alone/n1.log.gz > "$folder/cut.gz"
 says 'is damaged' "$folder/cut.gz"
+says 'its end may be missing' - < <(cat alone/n1.log.gz; echo plain text)
+says 'its end may be missing' - < <(cat "$folder/cut.gz" alone/n1.log.gz)
+says 'logs: n1, term' - < <(gzip <<< unknown; head -c 512 /dev/zero; cat waiting/n1.log.gz)
 says 'file 1 has no line whose meaning raft-tui knows: give' --anonymous forms.py
 exit $failures
