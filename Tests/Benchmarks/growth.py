@@ -10,6 +10,8 @@ import argparse
 import json
 import os
 import random
+import resource
+import signal
 import subprocess
 import sys
 import tempfile
@@ -18,28 +20,46 @@ from datetime import datetime, timedelta
 from pathlib import Path
 from typing import NamedTuple
 
+import dashboard
+
 GROWTH_MAX = 15
 KEY_MILLISECONDS_MAX = 100
+# The subcommands that open a dashboard, each with a word that shows when it is ready.
+WORDS_ON_SCREEN = {"play": "Finished", "replay": "FROZEN"}
 
 
 class Cost(NamedTuple):
     milliseconds: float
     megabytes: float
 
+    @staticmethod
+    def of(usage: resource.struct_rusage) -> "Cost":
+        bytes_in_unit = 1 if sys.platform == "darwin" else 1024
+        return Cost((usage.ru_utime + usage.ru_stime) * 1e3, usage.ru_maxrss * bytes_in_unit / 1e6)
+
 
 def measure(command: list[str], folder: Path) -> tuple[Cost, str]:
     """Returns the CPU time and the peak memory of a command, and its output."""
-    environment = os.environ | {"XDG_STATE_HOME": str(folder), "TMPDIR": str(folder)}
     with open(folder / "output", "w+") as output:
-        process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=output, stderr=output, env=environment)
+        process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=output, stderr=output)
         _, status, usage = os.wait4(process.pid, 0)
         output.seek(0)
         text = output.read(10_000)
     # Status 1 is a verdict, such as "not passed".
     if os.waitstatus_to_exitcode(status) not in (0, 1):
         sys.exit(f"{' '.join(command)} has failed: {text}")
-    bytes_in_unit = 1 if sys.platform == "darwin" else 1024
-    return Cost((usage.ru_utime + usage.ru_stime) * 1e3, usage.ru_maxrss * bytes_in_unit / 1e6), text
+    return Cost.of(usage), text
+
+
+def measure_opening(arguments: list[str], word: str) -> Cost:
+    """Returns the cost of opening a dashboard, until the word is on its screen."""
+    child, terminal = dashboard.start(120, 40, *arguments)
+    output = b""
+    while word.encode() not in output:
+        output = output[-100:] + os.read(terminal, 65536)
+    os.kill(child, signal.SIGKILL)
+    os.close(terminal)
+    return Cost.of(os.wait4(child, 0)[2])
 
 
 class Inputs:
@@ -58,7 +78,8 @@ class Inputs:
         subprocess.run([self.program, "run", self.write("setup.raft", lines), *options], check=True, stdout=subprocess.DEVNULL)
 
     def writes(self, count: int) -> list[str]:
-        return ["cluster 5", "timeout 1", "wait leader"] + [f"set k{self.draw.randrange(count)} {n}" for n in range(count)]
+        return ["cluster 5", "timeout 1", "wait leader"] + [
+            f"set k{self.draw.randrange(count)} {n} as c{self.draw.randrange(count)}" for n in range(count)]
 
     def script(self, count: int) -> list[str]:
         lines = self.writes(count)
@@ -66,7 +87,13 @@ class Inputs:
         return ["run", "--simulated", self.write("s.raft", lines + ["wait converged", "expect linearizable"])]
 
     def homework(self, count: int) -> list[str]:
-        return ["grade", "lost-entry", self.write("s.raft", self.writes(count))]
+        self.write("class/Student.raft", self.writes(count))
+        return ["grade", "two-down", str(self.folder / "class"), "--to", str(self.folder / "to")]
+
+    def lesson(self, count: int) -> list[str]:
+        steps = [line for n in range(1, count) for line in (f"set k{n} {n}", f'say "This is write {n}."')]
+        path = self.write("s.raft", self.writes(0) + steps + [f'say "{WORDS_ON_SCREEN["play"]}"'])
+        return ["play", path, "--simulated", "--step", str(count)]
 
     def class_folder(self, count: int) -> list[str]:
         for number in range(count):
@@ -84,14 +111,17 @@ class Inputs:
         return ["check", self.trace(seconds)]
 
     def replay(self, seconds: int) -> list[str]:
-        return ["replay", "--plain", self.trace(seconds)]
+        return ["replay", self.trace(seconds)]
+
+    def plain_replay(self, seconds: int) -> list[str]:
+        return self.replay(seconds) + ["--plain"]
 
     def etcd_logs(self, count: int) -> list[str]:
         members = [letter * 16 for letter in "abc"]
         logs: dict[str, list[str]] = {member: [] for member in members}
         time, leader = datetime(2026, 1, 1), members[0]
         for term in range(2, count + 2):
-            time += timedelta(seconds=self.draw.uniform(5, 120))
+            time += timedelta(seconds=self.draw.uniform(3, 30))
             old, leader = leader, self.draw.choice(members)
             for member in members:
                 messages = [f"{member} became follower at term {term}", f"raft.node: {member} lost leader {old} at term {term}",
@@ -117,10 +147,12 @@ class Inputs:
 # The subcommand, the unit of its input, the usual amount, and the method that writes the input.
 SUBCOMMANDS: list[tuple[str, str, int, Callable[[Inputs, int], list[str]]]] = [
     ("run", "writes", 500, Inputs.script),
-    ("grade", "writes in one script", 100, Inputs.homework),
+    ("play", "steps, opened at the last", 20, Inputs.lesson),
+    ("grade", "writes in a script that fails", 100, Inputs.homework),
     ("grade", "students", 50, Inputs.class_folder),
     ("check", "seconds of traffic", 30, Inputs.check),
-    ("replay --plain", "seconds of traffic", 30, Inputs.replay),
+    ("replay", "seconds of traffic", 30, Inputs.replay),
+    ("replay --plain", "seconds of traffic", 30, Inputs.plain_replay),
     ("why", "elections", 400, Inputs.etcd_logs),
     ("log", "entries", 5_000, Inputs.log),
     ("salvage", "entries", 5_000, Inputs.salvage),
@@ -156,7 +188,12 @@ def subcommand_rows(program: str, word: str) -> Iterator[Row]:
         costs = []
         for amount in usual, 10 * usual:
             with tempfile.TemporaryDirectory() as folder:
-                costs.append(measure([program] + write(Inputs(program, Path(folder)), amount), Path(folder))[0])
+                os.environ.update(XDG_STATE_HOME=folder)
+                arguments = write(Inputs(program, Path(folder)), amount)
+                if name in WORDS_ON_SCREEN:
+                    costs.append(measure_opening(arguments, WORDS_ON_SCREEN[name]))
+                else:
+                    costs.append(measure([program] + arguments, Path(folder))[0])
         yield Row(f"`{name}`", f"{usual:,} {unit}", *costs)
 
 
@@ -180,6 +217,7 @@ if __name__ == "__main__":
     parser.add_argument("views")
     parser.add_argument("word", nargs="?", default="")
     options = parser.parse_args()
+    dashboard.BINARY = options.program
     print("| what | usual input | CPU time in ms | memory in MB |\n| --- | --- | --- | --- |")
     misses = []
     for rows in subcommand_rows(options.program, options.word), view_rows(options.views, options.word):
