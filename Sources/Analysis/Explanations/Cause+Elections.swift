@@ -111,7 +111,9 @@ extension CauseSearch {
         _ = nearest(inLifeOf: node) { index in
             guard case .sent(let sent) = events[index].kind, sent.message.from == node else { return false }
             let message = sent.message
-            leader = message.isFromLeader ? node : message.isAnswerToAppend && !message.isRejection ? message.to : nil
+            let isAcknowledgement = message.isAnswerToAppend && !message.isRejection
+            if message.isFromLeader { leader = node }
+            if isAcknowledgement { leader = message.to }
             return leader != nil
         }
         return leader

@@ -60,7 +60,8 @@ struct Mark: Codable, Sendable {
             // Nearly all tasks fail with the first seed.
             var first = Attempt(script, at: other, seed: Assessment.seeds.lowerBound)
             first.play(turns: turnsForOtherTask)
-            return first.outcome != nil && first.isPassed && (try? Assessment(of: script, by: other))?.isPassed == true
+            guard first.outcome != nil, first.isPassed else { return false }
+            return (try? Assessment(of: script, by: other))?.isPassed == true
         }
         if task.variant != nil, solves(task.original) { return "it solves this task without the variant" }
         return HomeworkTask.all.first { other in

@@ -15,19 +15,15 @@ struct ArmedLines {
     private var due: [Line] = []
     /// Whether the nodes have started. No line becomes due before, because the nodes lack their initial state.
     var areServersUp = false
-    private var searches = LogSearches()
 
     var isEmpty: Bool { waiting.isEmpty && due.isEmpty }
 
     mutating func arm(_ command: Command, when condition: Condition) {
-        // The nodes may have been reset while no line was armed.
-        if waiting.isEmpty { searches = LogSearches() }
         waiting.append(Line(condition: condition, command: command))
     }
 
     /// Makes the lines due whose condition is true in `state`.
-    mutating func check(_ state: AuditedState, after event: Event? = nil) {
-        if let event { searches.apply(event) }
+    mutating func check(_ state: AuditedState, after event: Event? = nil, _ searches: inout LogSearches) {
         guard !waiting.isEmpty, areServersUp else { return }
         let met = waiting.filter { line in
             event.map(line.condition.mayChange) != false && line.condition.truth(for: state, &searches) == true

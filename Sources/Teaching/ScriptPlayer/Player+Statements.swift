@@ -43,7 +43,7 @@ extension Player {
             armed.arm(command, when: condition)
             cluster.holdsTurns = true
             lines.append("\(statement.kind)")
-            armed.check(auditedState)
+            armed.check(auditedState, &searches)
         case .sleep where clusterState.rate == 0: return .failed(line: line, Player.frozen)
         case .wait(let condition, _) where clusterState.rate == 0 && !condition.holds(for: auditedState):
             return .failed(line: line, "\(condition) is false, and " + Player.frozen)

@@ -83,7 +83,7 @@ package struct Player {
     var expectations = 0
     var state = State.ready
     var armed = ArmedLines()
-    /// What `wait` and `expect` have found in the logs so far.
+    /// The player caches its searches of the logs, for the conditions of `wait`, `expect` and `when`.
     var searches = LogSearches()
     var chaos = Chaos()
     /// The command that the audience has chosen, until it is carried out.
@@ -158,7 +158,7 @@ package struct Player {
                 lines.append("\(outcome.command) → \(outcome.text)")
                 flaws.failedCommands += 1
             }
-            armed.check(auditedState, after: event)
+            armed.check(auditedState, after: event, &searches)
         }
     }
 
@@ -262,7 +262,7 @@ package struct Player {
             }
             state = .ready
             armed.areServersUp = true
-            armed.check(auditedState)
+            armed.check(auditedState, &searches)
         case .settling(let text):
             guard cluster.isSettled else { return .waiting(until: nil) }
             lines.append(text)

@@ -12,7 +12,7 @@ package struct Rehearsal {
     /// The cluster's time at which the script is stopped; `nil` until it plays.
     private var end: Instant?
     private var eventCount = 0
-    /// The number of times that a part of a `when` line's condition has waited through an event.
+    /// Each event counts once for each part of an armed condition.
     private var checkCount = 0
     private var idleTurns = 0
 

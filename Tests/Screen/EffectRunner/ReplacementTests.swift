@@ -134,7 +134,7 @@ extension SimulatedSession {
         #expect(stage.suspended.keys.sorted() == model.moment.shelf.items.map(\.run.number).sorted())
         guard !hasQuit else { return "quit" }
         let down = present.userFaults.downNodes.map { "-\($0)" }
-        let store = present.nodes.flatMap { $0.store.someKeys }
+        let store = present.nodes.flatMap { $0.store.allKeys }
         let isFree = model.run.activity.isFreeUse
         let hasOption = isFree && present.settings?.options.contains("prevote") == false
         let facts: [String?] = [

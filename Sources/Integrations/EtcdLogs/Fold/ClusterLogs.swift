@@ -2,6 +2,7 @@ import Basics
 
 /// The timelines of one cluster's members, on a common clock.
 struct ClusterLogs: Sendable {
+    /// The timelines are sorted by ID, so that the subscript can bisect them.
     private(set) var timelines: [MemberTimeline]
     /// The lines whose writer isn't known, in order.
     private(set) var unsigned: [LogLine]
