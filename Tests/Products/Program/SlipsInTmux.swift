@@ -60,7 +60,7 @@ struct SlipsInTmux {
     func resume(arguments: String) throws {
         try startAndWrite(arguments)
         try tmux.type(":kill 5\n:isolate 4\n", until: "no majority")
-        try tmux.type("M", until: "CheckQuorum were switched on")
+        try tmux.type("M", until: " extensions")
         try tmux.type("q", until: "To continue where you were")
         let file = tmux.homePath + "/state/raft-tui/runs/1.json"
         #expect(try FileManager.default.attributesOfItem(atPath: file)[.posixPermissions] as? Int == 0o600)
