@@ -1,4 +1,4 @@
-import Canvas
+import TextColumns
 import RaftCore
 import RaftEvents
 

@@ -4,7 +4,7 @@ import NodeForHTTP
 import Platform
 import RaftCore
 import RaftEvents
-import Shell
+import CommandLineIO
 import Synchronization
 
 /// The log of a node process, on standard error: starts and failures, changes of role, term or leader, injected faults,

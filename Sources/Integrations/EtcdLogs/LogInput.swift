@@ -1,7 +1,7 @@
 import Basics
 import Essentials
 import Platform
-import Shell
+import CommandLineIO
 
 /// Reads log files of any size, a part at a time.
 package enum LogInput {

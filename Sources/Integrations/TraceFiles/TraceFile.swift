@@ -7,7 +7,7 @@ import RaftAudit
 import RaftCore
 import RaftEvents
 import Script
-import Shell
+import CommandLineIO
 import Synchronization
 
 /// Reads events from a file, one JSON object a line.

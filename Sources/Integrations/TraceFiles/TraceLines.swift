@@ -1,5 +1,5 @@
 import Basics
-import Shell
+import CommandLineIO
 
 /// The lines of a trace, a part at a time, so that memory doesn't grow with the file.
 struct TraceLines {

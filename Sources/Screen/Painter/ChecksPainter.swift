@@ -1,5 +1,6 @@
 import Basics
 import Canvas
+import TextColumns
 import Picture
 import RaftCore
 

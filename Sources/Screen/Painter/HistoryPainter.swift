@@ -1,4 +1,5 @@
 import Canvas
+import TextColumns
 import Picture
 
 /// Draws the latest lines of the history, each after its time. They are grey, and the newest one is bold.

@@ -11,7 +11,7 @@ import Platform
 import RaftCore
 import RaftEvents
 import Script
-import Shell
+import CommandLineIO
 import Views
 import WebPicture
 

@@ -1,6 +1,6 @@
 import Lessons
 import Script
-import Shell
+import CommandLineIO
 
 /// Another program's Raft that a cluster's nodes run, such as etcd or the user's own.
 package struct Guest {

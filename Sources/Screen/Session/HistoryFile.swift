@@ -1,4 +1,4 @@
-import Shell
+import CommandLineIO
 
 /// The lines typed at the prompt, saved across sessions in the XDG state directory.
 struct HistoryFile {

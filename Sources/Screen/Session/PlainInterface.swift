@@ -10,7 +10,7 @@ import RaftCore
 import RaftEvents
 import Script
 import ScriptPlayer
-import Shell
+import CommandLineIO
 
 /// Prints each event as a line, and runs commands from standard input. It needs no terminal.
 ///

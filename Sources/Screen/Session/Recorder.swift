@@ -1,6 +1,6 @@
 import Canvas
 import Platform
-import Shell
+import CommandLineIO
 import Terminal
 
 /// Records the screen in a file for asciinema.

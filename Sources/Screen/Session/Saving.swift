@@ -4,7 +4,7 @@ import Homework
 import Platform
 import RaftAudit
 import ScriptPlayer
-import Shell
+import CommandLineIO
 
 /// Saves the commands so far as a script that repeats them.
 enum Saving {

@@ -9,7 +9,7 @@ import RaftAudit
 import RaftEvents
 import RaftTransport
 import ScriptPlayer
-import Shell
+import CommandLineIO
 import Terminal
 
 /// The dashboard: passes keys and events to the model, and shows the canvases that it draws.

@@ -8,7 +8,7 @@ import Phones
 import RaftCore
 import RaftEvents
 import Script
-import Shell
+import CommandLineIO
 
 /// Opens a cluster. If it can't replace the present one, it throws an error with the reason.
 package typealias ClusterSource = (ClusterRequest) throws -> any RunningCluster

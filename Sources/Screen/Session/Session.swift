@@ -13,7 +13,7 @@ import RaftEvents
 import RealNode
 import Script
 import ScriptPlayer
-import Shell
+import CommandLineIO
 import Terminal
 import TraceFiles
 

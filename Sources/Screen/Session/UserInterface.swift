@@ -4,7 +4,7 @@ import Dashboard
 import RaftAudit
 import RaftEvents
 import ScriptPlayer
-import Shell
+import CommandLineIO
 
 /// The input and output of a ``Session``: the dashboard, or lines of text.
 @MainActor

@@ -1,5 +1,6 @@
 import Basics
 import Canvas
+import TextColumns
 import ClusterControl
 import Moment
 import Painter

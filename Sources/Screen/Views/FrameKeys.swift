@@ -1,4 +1,5 @@
 import Canvas
+import TextColumns
 import Moment
 
 /// The keys of a view or of the focused pane, at the end of its frame or of the history's rule. Each is a button, too.

@@ -1,4 +1,5 @@
 import Canvas
+import TextColumns
 import Futures
 import Moment
 import Painter

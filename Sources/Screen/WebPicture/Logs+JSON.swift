@@ -1,4 +1,5 @@
 import Canvas
+import TextColumns
 import Painter
 import Picture
 import RaftCore

@@ -1,5 +1,5 @@
 import Basics
-import Shell
+import CommandLineIO
 import Essentials
 import Platform
 import ProgramCluster

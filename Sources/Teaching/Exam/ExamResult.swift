@@ -1,4 +1,4 @@
-import Canvas
+import TextColumns
 import Essentials
 import Explanations
 import OutsideView

@@ -8,7 +8,7 @@ import RaftCore
 import RaftEvents
 import Script
 import ScriptPlayer
-import Shell
+import CommandLineIO
 
 /// How the nodes take part in an exam.
 struct ExamPace {

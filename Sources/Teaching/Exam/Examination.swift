@@ -8,7 +8,7 @@ import RaftCore
 import RaftEvents
 import Script
 import ScriptPlayer
-import Shell
+import CommandLineIO
 import TraceFiles
 
 /// The exam of one program.

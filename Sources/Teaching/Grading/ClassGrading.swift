@@ -1,8 +1,8 @@
-import Canvas
+import TextColumns
 import Essentials
 import Homework
 import Script
-import Shell
+import CommandLineIO
 
 /// Grades the files of a whole class, and writes the results to a folder.
 package struct ClassGrading {

@@ -1,5 +1,5 @@
 import Basics
-import Canvas
+import TextColumns
 import Essentials
 import Homework
 import Script

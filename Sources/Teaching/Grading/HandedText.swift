@@ -1,4 +1,4 @@
-import Shell
+import CommandLineIO
 
 /// The text of a file as students and spreadsheets save it.
 enum HandedText {

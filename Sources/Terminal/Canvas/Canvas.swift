@@ -1,3 +1,5 @@
+import TextColumns
+
 /// A grid of styled cells: the content of a screen. Text beyond an edge is cut off.
 package struct Canvas: Hashable, Sendable {
     package struct Cell: Hashable, Sendable {

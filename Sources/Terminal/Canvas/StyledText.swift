@@ -1,3 +1,5 @@
+import TextColumns
+
 /// A line of text, in pieces that each have a style.
 package typealias StyledText = [(text: String, style: Style)]
 

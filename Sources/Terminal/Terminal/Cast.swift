@@ -1,4 +1,5 @@
 import Canvas
+import TextColumns
 import Essentials
 
 /// Encodes a recording of the screen as asciicast version 2: a line of JSON as the header, then one for each change.

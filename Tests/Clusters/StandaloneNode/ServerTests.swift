@@ -11,7 +11,7 @@ import RaftReplica
 import RaftStorage
 import RaftTransport
 import Script
-import Shell
+import CommandLineIO
 import Synchronization
 import TestSupport
 import Testing

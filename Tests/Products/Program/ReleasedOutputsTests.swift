@@ -3,7 +3,7 @@ import Foundation
 import Homework
 import PageLinks
 import Script
-import Shell
+import CommandLineIO
 import TestSupport
 import Testing
 

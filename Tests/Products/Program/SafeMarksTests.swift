@@ -2,7 +2,7 @@ import Effort
 import Foundation
 import Homework
 import Script
-import Shell
+import CommandLineIO
 import TestSupport
 import Testing
 

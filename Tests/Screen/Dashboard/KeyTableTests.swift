@@ -1,5 +1,6 @@
 import Basics
 import Canvas
+import TextColumns
 import Effort
 import KeyValue
 import Picture

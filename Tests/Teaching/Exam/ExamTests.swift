@@ -1,4 +1,4 @@
-import Shell
+import CommandLineIO
 import TestSupport
 import Effort
 import Essentials

@@ -4,6 +4,7 @@ import Terminal
 import Testing
 
 @testable import Canvas
+@testable import TextColumns
 
 /// Canvases as text for a terminal, and the recordings made of it.
 struct ANSITests {

@@ -1,4 +1,4 @@
-import Canvas
+import TextColumns
 import HTTP
 import NodeForHTTP
 import RaftCore

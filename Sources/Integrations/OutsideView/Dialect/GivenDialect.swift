@@ -1,4 +1,4 @@
-import Shell
+import CommandLineIO
 
 /// The file of `--dialect`, which is read once, because it can be a pipe.
 package struct GivenDialect {

@@ -1,5 +1,5 @@
 import Basics
-import Shell
+import CommandLineIO
 
 /// Options on the command line that have no effect. They are accepted, because scripts may have them.
 struct IgnoredOptions {

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Canvas
+import TextColumns
 import Dashboard
 import Essentials
 import Platform

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Basics
 import Platform
-import Shell
+import CommandLineIO
 
 extension ParsableArguments {
     /// Checks the value of an option, such as `--nodes`.

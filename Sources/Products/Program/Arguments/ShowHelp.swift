@@ -1,12 +1,13 @@
 import ArgumentParser
 import Canvas
+import TextColumns
 import ClusterControl
 import Dashboard
 import Platform
 import RaftEvents
 import Script
 import Session
-import Shell
+import CommandLineIO
 
 /// `raft-tui help`: the help of a subcommand, or of a key, command or condition of the dashboard.
 struct ShowHelp: ParsableCommand {

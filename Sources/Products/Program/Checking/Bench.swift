@@ -8,7 +8,7 @@ import Platform
 import RaftCore
 import RaftEvents
 import Script
-import Shell
+import CommandLineIO
 
 /// `raft-tui bench`: measures how fast a real cluster writes.
 struct Bench: ParsableCommand {

@@ -1,7 +1,7 @@
 import ArgumentParser
 import RaftAudit
 import RaftEvents
-import Shell
+import CommandLineIO
 import TraceFiles
 
 /// `raft-tui check`: audits a trace.

@@ -6,7 +6,7 @@ import RaftAudit
 import RaftCore
 import RaftEvents
 import RaftSimulator
-import Shell
+import CommandLineIO
 
 /// `raft-tui explore`: tests the node by going through every state of a small cluster.
 struct Explore: ParsableCommand {

@@ -5,7 +5,7 @@ import RaftCore
 import RaftEvents
 import RaftSimulator
 import Script
-import Shell
+import CommandLineIO
 import Synchronization
 import TraceFiles
 

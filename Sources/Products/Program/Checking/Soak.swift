@@ -5,7 +5,7 @@ import LoadMeter
 import Platform
 import RaftCore
 import Scratch
-import Shell
+import CommandLineIO
 import TraceFiles
 
 /// `raft-tui soak`: runs real nodes and clients under random faults, and checks Raft's properties.

@@ -14,7 +14,7 @@ import RealNode
 import Script
 import ScriptPlayer
 import Session
-import Shell
+import CommandLineIO
 
 /// `raft-tui` without a subcommand: opens the dashboard on new nodes.
 struct Open: DashboardCommand {

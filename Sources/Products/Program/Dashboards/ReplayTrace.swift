@@ -5,7 +5,7 @@ import GoLab
 import Moment
 import RaftEvents
 import Session
-import Shell
+import CommandLineIO
 import TraceFiles
 
 /// `raft-tui replay`: opens a trace in the dashboard.

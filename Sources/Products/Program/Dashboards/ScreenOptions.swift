@@ -3,7 +3,7 @@ import Canvas
 import Moment
 import ProgramCluster
 import Session
-import Shell
+import CommandLineIO
 import TraceFiles
 
 /// The options of all commands that open the dashboard.

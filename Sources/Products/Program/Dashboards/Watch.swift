@@ -1,6 +1,6 @@
 import ArgumentParser
 import Session
-import Shell
+import CommandLineIO
 import WatchedCluster
 
 /// `raft-tui watch`: opens the dashboard on nodes that run as processes.

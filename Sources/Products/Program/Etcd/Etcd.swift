@@ -1,7 +1,7 @@
 import ArgumentParser
 import EtcdCluster
 import Session
-import Shell
+import CommandLineIO
 
 /// `raft-tui etcd`: the dashboard on real etcd.
 struct Etcd: ParsableCommand {

@@ -1,6 +1,7 @@
-import Shell
+import CommandLineIO
 import ArgumentParser
 import Canvas
+import TextColumns
 import Essentials
 import GoLab
 import OutsideView

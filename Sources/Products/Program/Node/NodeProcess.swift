@@ -8,7 +8,7 @@ import RaftStorage
 import RaftTransport
 import Script
 import Session
-import Shell
+import CommandLineIO
 import StandaloneNode
 import Synchronization
 import Terminal

@@ -1,4 +1,4 @@
-import Shell
+import CommandLineIO
 import Platform
 import RaftTransport
 

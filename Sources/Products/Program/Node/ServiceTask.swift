@@ -1,4 +1,4 @@
-import Shell
+import CommandLineIO
 import HTTP
 import HTTPAPI
 import NodeForHTTP

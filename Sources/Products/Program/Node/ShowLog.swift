@@ -1,5 +1,5 @@
 import ArgumentParser
-import Shell
+import CommandLineIO
 import StandaloneNode
 
 /// `raft-tui log`: prints the content of a node's disk.

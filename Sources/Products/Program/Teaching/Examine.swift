@@ -5,7 +5,7 @@ import OutsideView
 import Platform
 import ProgramCluster
 import Script
-import Shell
+import CommandLineIO
 
 /// `raft-tui exam`: provokes the mistakes that students make most in their own Raft.
 struct Examine: ParsableCommand {

@@ -2,7 +2,7 @@ import ArgumentParser
 import Essentials
 import Lessons
 import Session
-import Shell
+import CommandLineIO
 
 /// `raft-tui faq`: lists the frequent questions, or presents the answer to one.
 struct FAQ: DashboardCommand {

@@ -3,7 +3,7 @@ import Essentials
 import Grading
 import Homework
 import Script
-import Shell
+import CommandLineIO
 
 /// `raft-tui grade`: checks the script of a student, or those of a class, with a task.
 struct GradeScript: ParsableCommand {

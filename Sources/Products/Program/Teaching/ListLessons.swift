@@ -1,6 +1,6 @@
 import ArgumentParser
 import Lessons
-import Shell
+import CommandLineIO
 
 /// `raft-tui lessons`: lists the lessons.
 struct ListLessons: ParsableCommand {

@@ -5,7 +5,7 @@ import Homework
 import Lessons
 import PageLinks
 import Script
-import Shell
+import CommandLineIO
 
 /// `raft-tui link`: prints a link to the browser's dashboard.
 struct MakeLink: ParsableCommand {

@@ -4,7 +4,7 @@ import LiveCluster
 import PageLinks
 import RaftSimulator
 import Script
-import Shell
+import CommandLineIO
 
 /// The options that print a lesson's worksheet or answers instead of presenting the lesson.
 struct Paper: ParsableArguments {

@@ -3,7 +3,7 @@ import Lessons
 import LiveCluster
 import Script
 import Session
-import Shell
+import CommandLineIO
 
 /// `raft-tui lecture`: presents lessons one after the other.
 struct PresentLecture: DashboardCommand {

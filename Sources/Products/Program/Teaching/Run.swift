@@ -13,7 +13,7 @@ import RaftSimulator
 import Script
 import ScriptPlayer
 import Session
-import Shell
+import CommandLineIO
 import TraceFiles
 
 /// `raft-tui run`: plays a script without a screen.

@@ -5,7 +5,7 @@ import Platform
 import RaftCore
 import Script
 import Session
-import Shell
+import CommandLineIO
 
 /// `raft-tui futures`: opens nodes with typed logs, or prints the answers about them.
 struct ShowFutures: DashboardCommand {

@@ -3,7 +3,7 @@ import Grading
 import Homework
 import PageLinks
 import Script
-import Shell
+import CommandLineIO
 
 /// `raft-tui tasks`: lists the tasks for students, or prints one.
 struct Tasks: ParsableCommand {

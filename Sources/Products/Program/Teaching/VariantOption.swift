@@ -2,7 +2,7 @@ import ArgumentParser
 import Grading
 import Homework
 import Script
-import Shell
+import CommandLineIO
 
 /// The option that chooses a task's variant.
 struct VariantOption: ParsableArguments {

@@ -1,5 +1,6 @@
 import Basics
 import Canvas
+import TextColumns
 import Moment
 import Painter
 import Picture

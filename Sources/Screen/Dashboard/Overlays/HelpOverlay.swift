@@ -1,4 +1,5 @@
 import Canvas
+import TextColumns
 import Moment
 import Painter
 import RaftEvents

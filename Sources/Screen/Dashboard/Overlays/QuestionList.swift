@@ -1,4 +1,5 @@
 import Canvas
+import TextColumns
 import Lessons
 import Moment
 import Painter

@@ -1,4 +1,5 @@
 import Canvas
+import TextColumns
 import Picture
 import RaftCore
 

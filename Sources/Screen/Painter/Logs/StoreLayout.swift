@@ -1,4 +1,5 @@
 import Canvas
+import TextColumns
 import Picture
 
 /// The screen's columns for the keys of the stores.

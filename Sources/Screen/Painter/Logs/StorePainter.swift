@@ -1,4 +1,5 @@
 import Canvas
+import TextColumns
 import Picture
 
 /// Draws the stores as a table beside the logs: a column for each key that fits, and a note on each store.

@@ -1,4 +1,5 @@
 import Canvas
+import TextColumns
 import KeyValue
 
 // Shortens keys, values and log entries for a cell.

@@ -1,4 +1,5 @@
 import Canvas
+import TextColumns
 import Picture
 
 /// The third line of a tile, which a row has too: words or a tally on the left, and the timer on the right.

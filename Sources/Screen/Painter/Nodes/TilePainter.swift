@@ -1,4 +1,5 @@
 import Canvas
+import TextColumns
 import Picture
 
 /// Draws a node as a tile. Each field has the same place in every role:

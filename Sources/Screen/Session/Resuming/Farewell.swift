@@ -2,7 +2,7 @@ import Essentials
 import Moment
 import Platform
 import Scratch
-import Shell
+import CommandLineIO
 
 /// The messages after the dashboard has closed: what was saved, and how to get it back.
 struct Farewell {

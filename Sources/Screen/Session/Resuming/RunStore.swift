@@ -2,7 +2,7 @@ import Essentials
 import Platform
 import RaftStorage
 import RealNode
-import Shell
+import CommandLineIO
 
 /// The saved runs, in the folder `runs` of the state directory.
 ///

@@ -14,7 +14,7 @@ import RaftEvents
 import RealNode
 import Script
 import ScriptPlayer
-import Shell
+import CommandLineIO
 
 // Saving the run when the session ends.
 

@@ -10,7 +10,7 @@ import RaftCore
 import RaftEvents
 import RealNode
 import Script
-import Shell
+import CommandLineIO
 
 // Continuing a saved run.
 

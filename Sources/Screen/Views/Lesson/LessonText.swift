@@ -1,8 +1,8 @@
 import Canvas
+import TextColumns
 import Futures
 import Lessons
 import Moment
-import Painter
 import Painter
 import Picture
 import RaftCore

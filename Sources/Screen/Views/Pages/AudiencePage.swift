@@ -1,5 +1,6 @@
 import Basics
 import Canvas
+import TextColumns
 import Moment
 
 /// The address of the audience's web page, and what the audience may do there.

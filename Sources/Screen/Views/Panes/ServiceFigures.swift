@@ -1,5 +1,6 @@
 import Basics
 import Canvas
+import TextColumns
 import KeyValue
 import Moment
 import Painter

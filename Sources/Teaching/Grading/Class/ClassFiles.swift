@@ -1,4 +1,4 @@
-import Shell
+import CommandLineIO
 import Essentials
 
 /// The files of a class, divided among its students. Each file belongs to a submission, or is named in ``notes``.

@@ -1,4 +1,4 @@
-import Canvas
+import TextColumns
 import KeyValue
 import RaftCore
 import RaftEvents

@@ -1,4 +1,4 @@
-import Canvas
+import TextColumns
 
 /// A page of Markdown that also reads well as plain text.
 package struct MarkdownPage {

@@ -13,7 +13,7 @@ package struct Glyph: Hashable, Sendable {
     static let replacement: Unicode.Scalar = "\u{fffd}"
 
     /// Whether `text` is printable ASCII, so each byte takes one column. Most texts are.
-    static func isPlain(_ text: String) -> Bool { text.utf8.allSatisfy { $0 >= 0x20 && $0 < 0x7f } }
+    package static func isPlain(_ text: String) -> Bool { text.utf8.allSatisfy { $0 >= 0x20 && $0 < 0x7f } }
 
     package static func all(in text: String) -> [Glyph] {
         if isPlain(text) {

@@ -1,5 +1,5 @@
 import Basics
-import Canvas
+import TextColumns
 import Platform
 
 // Lists that people read on a terminal, and that other programs read line by line.
