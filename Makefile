@@ -69,7 +69,7 @@ node-%: setup-node build ## run node-1, node-2 or node-3 in the foreground
 demo: cluster ## write and read keys on three nodes, and kill their leader
 	@Tests/Clusters/StandaloneNode/EndToEnd/demo.sh
 
-check: setup-test ## run the quick tests in a debug build, or those of MODULE=Picture; FILTER=word also finds long ones
+check: setup-test ## run the quick tests in a debug build, or those of MODULE=KeyValue; FILTER=word also finds long ones
 test: setup-test ## run the quick tests of every layer, in the build of make try
 
 build-tests: setup-test build

@@ -5,7 +5,7 @@
 . assets/scripts/common.sh
 
 # The modules whose tests use sockets, terminals or other processes. Each of their suites gets a process.
-waiting='^(EtcdCluster|Exam|HTTPAPI|LiveCluster|Program|ProgramCluster|RaftTransport|RealNode|Session|StandaloneNode)Tests'
+waiting='^(EtcdCluster|Exam|HTTPAPI|LiveCluster|Program|ProgramCluster|RaftTransport|RealNode|StandaloneNode|TerminalSession)Tests'
 # The long suites that need etcd, or the disk for themselves.
 solitary='EtcdLessons|ProgramTests.TransferTests|ProgramTests.VolumeRounds'
 

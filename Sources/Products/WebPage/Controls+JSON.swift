@@ -3,10 +3,10 @@ import ClusterControl
 import Dashboard
 import Homework
 import Lessons
-import Moment
+import DashboardState
 import RaftEvents
 import Script
-import WebPicture
+import BrowserDrawing
 
 extension Screen {
     /// Everything around the scene or the cells, in parts that `controls.js` shows.

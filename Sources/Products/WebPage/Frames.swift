@@ -1,10 +1,10 @@
 import Dashboard
 import EffectRunner
 import Homework
-import Moment
+import DashboardState
 import PageLinks
-import Views
-import WebPicture
+import Drawing
+import BrowserDrawing
 
 /// Encodes the screen for the browser: the scene or the terminal's cells, the buttons, and what a screen reader
 /// announces. A frame has only what has changed.

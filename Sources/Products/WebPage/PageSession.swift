@@ -4,7 +4,7 @@ import EffectRunner
 import Dashboard
 import Homework
 import Lessons
-import Moment
+import DashboardState
 import PageLinks
 import Platform
 import RaftAudit

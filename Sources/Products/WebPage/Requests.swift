@@ -4,7 +4,7 @@ import ClusterControl
 import Dashboard
 import EffectRunner
 import Homework
-import Moment
+import DashboardState
 import PageLinks
 import Platform
 import RaftCore
@@ -12,8 +12,8 @@ import RaftEvents
 import RaftSimulator
 import Script
 import ScriptPlayer
-import Views
-import WebPicture
+import Drawing
+import BrowserDrawing
 
 /// Answers the browser's requests. A request is a line with a name and numbers, and then any text.
 struct Requests {

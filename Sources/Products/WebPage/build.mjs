@@ -9,7 +9,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync,
 import { resolve } from 'node:path'
 
 const here = 'Sources/Products/WebPage', built = '.build/page', collections = '.build/checkouts/swift-collections'
-const picture = 'Sources/Screen/WebPicture/Browser'
+const picture = 'Sources/Screen/BrowserDrawing/Browser'
 const triple = 'wasm32-unknown-none-wasm', libc = '/usr/lib/wasm32-wasi'
 /** The files that need an operating system, or `Codable`. */
 const nativeOnly = /\+(Codable|Signals)\.swift$|\/DirectoryDisk[^/]*\.swift$|\/Platform\/|\/CSupport\/(?!Checksum|Width)/

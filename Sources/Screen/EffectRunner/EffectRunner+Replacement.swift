@@ -4,7 +4,7 @@ import Futures
 import Homework
 import KeyValue
 import Lessons
-import Moment
+import DashboardState
 import RaftEvents
 import Script
 

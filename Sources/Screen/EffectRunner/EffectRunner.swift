@@ -1,7 +1,7 @@
 import ClusterControl
 import Dashboard
 import KeyValue
-import Moment
+import DashboardState
 import RaftAudit
 import RaftCore
 import RaftEvents

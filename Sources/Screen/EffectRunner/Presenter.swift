@@ -1,6 +1,6 @@
 import ClusterControl
 import Dashboard
-import Moment
+import DashboardState
 import RaftAudit
 import RaftCore
 import RaftEvents

@@ -12,8 +12,8 @@ table=$(
     embed ../../Teaching/*/*/*.raft
     echo "// The page in a browser serves no audience, and records no lab."
     echo "#ifndef __wasm__"
-    embed ../../Integrations/GoLab/*.go ../../Integrations/Phones/*.js ../../Screen/Audience/*.html \
-        ../../Screen/Audience/*.js ../../Screen/WebPicture/Browser/*
+    embed ../../Integrations/GoLab/*.go ../../Integrations/Phones/*.js ../../Screen/AudienceServer/*.html \
+        ../../Screen/AudienceServer/*.js ../../Screen/BrowserDrawing/Browser/*
     echo "#endif"
 )
 twice=$(printf '%s\n' "$table" | sed -n 's/^{"\([^"]*\)".*/\1/p' | sort | uniq -d)

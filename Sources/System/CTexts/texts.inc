@@ -371,45 +371,45 @@
 #embed "../../Integrations/Phones/node.js"
 , 0}},
 {"audience.html", (const char[]){
-#embed "../../Screen/Audience/audience.html"
+#embed "../../Screen/AudienceServer/audience.html"
 , 0}},
 {"lectern.js", (const char[]){
-#embed "../../Screen/Audience/lectern.js"
+#embed "../../Screen/AudienceServer/lectern.js"
 , 0}},
 {"seat.js", (const char[]){
-#embed "../../Screen/Audience/seat.js"
+#embed "../../Screen/AudienceServer/seat.js"
 , 0}},
 {"diagram.js", (const char[]){
-#embed "../../Screen/WebPicture/Browser/diagram.js"
+#embed "../../Screen/BrowserDrawing/Browser/diagram.js"
 , 0}},
 {"elements.js", (const char[]){
-#embed "../../Screen/WebPicture/Browser/elements.js"
+#embed "../../Screen/BrowserDrawing/Browser/elements.js"
 , 0}},
 {"futures.js", (const char[]){
-#embed "../../Screen/WebPicture/Browser/futures.js"
+#embed "../../Screen/BrowserDrawing/Browser/futures.js"
 , 0}},
 {"lenses.js", (const char[]){
-#embed "../../Screen/WebPicture/Browser/lenses.js"
+#embed "../../Screen/BrowserDrawing/Browser/lenses.js"
 , 0}},
 {"logs.js", (const char[]){
-#embed "../../Screen/WebPicture/Browser/logs.js"
+#embed "../../Screen/BrowserDrawing/Browser/logs.js"
 , 0}},
 {"motion.js", (const char[]){
-#embed "../../Screen/WebPicture/Browser/motion.js"
+#embed "../../Screen/BrowserDrawing/Browser/motion.js"
 , 0}},
 {"network.js", (const char[]){
-#embed "../../Screen/WebPicture/Browser/network.js"
+#embed "../../Screen/BrowserDrawing/Browser/network.js"
 , 0}},
 {"ring.js", (const char[]){
-#embed "../../Screen/WebPicture/Browser/ring.js"
+#embed "../../Screen/BrowserDrawing/Browser/ring.js"
 , 0}},
 {"scene.css", (const char[]){
-#embed "../../Screen/WebPicture/Browser/scene.css"
+#embed "../../Screen/BrowserDrawing/Browser/scene.css"
 , 0}},
 {"scene.js", (const char[]){
-#embed "../../Screen/WebPicture/Browser/scene.js"
+#embed "../../Screen/BrowserDrawing/Browser/scene.js"
 , 0}},
 {"space.js", (const char[]){
-#embed "../../Screen/WebPicture/Browser/space.js"
+#embed "../../Screen/BrowserDrawing/Browser/space.js"
 , 0}},
 #endif

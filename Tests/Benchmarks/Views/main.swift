@@ -1,7 +1,7 @@
 import Canvas
 import ClusterControl
 import Dashboard
-import Moment
+import DashboardState
 import Platform
 import RaftCore
 

@@ -3,7 +3,7 @@ import ClusterControl
 import Dashboard
 import KeyValue
 import LiveCluster
-import Moment
+import DashboardState
 import RaftCore
 import RaftEvents
 

@@ -3,7 +3,7 @@ import Canvas
 import HTTP
 import Testing
 
-@testable import Audience
+@testable import AudienceServer
 
 /// Requests to the audience's page, like those of a browser.
 @Suite(.ownThreads, .timeLimit(.minutes(1))) struct AudienceTests {

@@ -1,6 +1,6 @@
 import ClusterControl
 import KeyValue
-import Picture
+import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents

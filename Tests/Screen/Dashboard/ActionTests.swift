@@ -1,11 +1,11 @@
 import Canvas
 import Effort
 import RaftEvents
-import Picture
+import ScreenContent
 import Testing
 
 @testable import Dashboard
-@testable import Moment
+@testable import DashboardState
 
 /// The table of actions, and the surfaces that show it.
 struct ActionTests {

@@ -9,7 +9,7 @@ import Script
 import Testing
 
 @testable import Dashboard
-@testable import Moment
+@testable import DashboardState
 
 /// The same events on each kind of cluster. The files in Goldens show what each kind hides.
 struct ClusterKindTests {

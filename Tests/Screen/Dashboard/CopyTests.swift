@@ -6,8 +6,8 @@ import Script
 import Testing
 
 @testable import Dashboard
-@testable import Moment
-@testable import Views
+@testable import DashboardState
+@testable import Drawing
 
 struct CopyTests {
     /// Presses y. Returns the copied text; `nil` if nothing was copied.

@@ -4,7 +4,7 @@ import KeyValue
 import RaftEvents
 
 @testable import Dashboard
-@testable import Moment
+@testable import DashboardState
 @testable import RaftCore
 
 /// A dashboard over three etcd members. Its events are an election, a write, a leader that is killed and comes back,

@@ -10,7 +10,7 @@ import Script
 import Testing
 
 @testable import Dashboard
-@testable import Moment
+@testable import DashboardState
 
 /// How the dashboard shows etcd's members.
 struct EtcdTests {

@@ -2,12 +2,12 @@ import ClusterControl
 import Explanations
 import KeyValue
 import RaftEvents
-import Session
+import TerminalSession
 import TestSupport
 import Testing
 
 @testable import Dashboard
-@testable import Moment
+@testable import DashboardState
 @testable import RaftCore
 
 /// The selection of events for the event log, and the text of narrow lines.

@@ -1,13 +1,13 @@
 import TestSupport
 import Canvas
 import KeyValue
-import Picture
+import ScreenContent
 import RaftCore
 import RaftEvents
 import Testing
 
 @testable import Dashboard
-@testable import Moment
+@testable import DashboardState
 
 /// The marks on the screen when a property is broken.
 struct FaultTests {

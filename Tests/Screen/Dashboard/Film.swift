@@ -1,13 +1,13 @@
 import Canvas
 import ClusterControl
 import EffectRunner
-import Picture
+import ScreenContent
 import RaftCore
 import RaftEvents
 import RaftSimulator
 
 @testable import Dashboard
-@testable import Moment
+@testable import DashboardState
 
 /// A dashboard with the automatic pace on simulated nodes. Real time is simulated, too.
 struct Film {

@@ -9,7 +9,7 @@ import Script
 import Testing
 
 @testable import Dashboard
-@testable import Moment
+@testable import DashboardState
 
 /// What a newcomer does first: partition, write, change the size, ask for help, and click.
 struct FirstMinuteTests {

@@ -1,12 +1,12 @@
 import Canvas
 import Effort
-import Picture
+import ScreenContent
 import ScreenSupport
 import Testing
 
 @testable import Dashboard
-@testable import Moment
-@testable import Views
+@testable import DashboardState
+@testable import Drawing
 
 /// The frame that all views, pages and lists share.
 struct FrameTests {

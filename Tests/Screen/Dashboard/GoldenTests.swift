@@ -2,15 +2,14 @@ import Canvas
 import TextColumns
 import Effort
 import Foundation
-import Painter
-import Picture
+import ScreenContent
 import RaftCore
 import RaftEvents
 import Testing
 
 @testable import Dashboard
-@testable import Moment
-@testable import Views
+@testable import DashboardState
+@testable import Drawing
 
 /// The screen as a whole. Each view is compared with a file in one size, and must fit all other sizes.
 ///

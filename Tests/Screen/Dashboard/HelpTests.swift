@@ -3,10 +3,10 @@ import ClusterControl
 import Effort
 import Script
 import Testing
-import Views
+import Drawing
 
 @testable import Dashboard
-@testable import Moment
+@testable import DashboardState
 
 /// The help, in terminals of all sizes.
 struct HelpTests {

@@ -3,7 +3,7 @@ import Canvas
 import TextColumns
 import Effort
 import KeyValue
-import Picture
+import ScreenContent
 import RaftCore
 import RaftEvents
 import Script
@@ -11,7 +11,7 @@ import TestSupport
 import Testing
 
 @testable import Dashboard
-@testable import Moment
+@testable import DashboardState
 
 /// What the keys do in each pane and view, and what the screen says about them.
 struct KeyTableTests {

@@ -3,14 +3,14 @@ import TestSupport
 import Canvas
 import ClusterControl
 import KeyValue
-import Picture
+import ScreenContent
 import RaftCore
 import RaftEvents
 import Script
 import Testing
 
 @testable import Dashboard
-@testable import Moment
+@testable import DashboardState
 
 struct KeyTests {
     private func stage() -> Stage {

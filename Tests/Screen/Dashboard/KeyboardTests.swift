@@ -1,7 +1,7 @@
 import Canvas
 import ClusterControl
 import Effort
-import Picture
+import ScreenContent
 import RaftCore
 import RaftEvents
 import ScreenSupport
@@ -10,8 +10,8 @@ import TestSupport
 import Testing
 
 @testable import Dashboard
-@testable import Moment
-@testable import Views
+@testable import DashboardState
+@testable import Drawing
 
 /// Keys with their timing: commands without the colon, and held keys.
 struct KeyboardTests {

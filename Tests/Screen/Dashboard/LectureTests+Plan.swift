@@ -7,7 +7,7 @@ import Script
 import Testing
 
 @testable import Dashboard
-@testable import Moment
+@testable import DashboardState
 
 // Several lessons in a row, detours, and the kinds of questions.
 extension LectureTests {

@@ -6,13 +6,13 @@ import Lessons
 import RaftCore
 import RaftEvents
 import Script
-import Session
+import TerminalSession
 import TestSupport
 import ScreenSupport
 import Testing
 
 @testable import Dashboard
-@testable import Moment
+@testable import DashboardState
 
 /// A lesson on the screen, whose progress the test sets step by step.
 struct LectureTests {

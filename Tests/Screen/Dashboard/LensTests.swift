@@ -1,7 +1,7 @@
 import Canvas
 import Effort
 import Lessons
-import Picture
+import ScreenContent
 import RaftCore
 import RaftEvents
 import Script
@@ -9,8 +9,8 @@ import TestSupport
 import Testing
 
 @testable import Dashboard
-@testable import Moment
-@testable import Views
+@testable import DashboardState
+@testable import Drawing
 
 /// The time diagram, a node's view and the checks, as the keys and the lessons open them.
 struct LensTests {

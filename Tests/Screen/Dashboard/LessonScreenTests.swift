@@ -4,8 +4,7 @@ import Explanations
 import Foundation
 import KeyValue
 import Lessons
-import Painter
-import Picture
+import ScreenContent
 import RaftCore
 import RaftEvents
 import ScreenSupport
@@ -13,8 +12,8 @@ import Script
 import Testing
 
 @testable import Dashboard
-@testable import Moment
-@testable import Views
+@testable import DashboardState
+@testable import Drawing
 
 /// What a lesson's sentences speak of is on the screen, at the sizes of a projector and of larger terminals.
 struct LessonScreenTests {

@@ -2,15 +2,14 @@ import Canvas
 import ClusterControl
 import Effort
 import KeyValue
-import Painter
+import Drawing
 import RaftCore
 import RaftEvents
 import TestSupport
 import Testing
-import Views
 
 @testable import Dashboard
-@testable import Moment
+@testable import DashboardState
 
 struct LookingBackTests {
     /// Three nodes that have elected n1 and written x three times.

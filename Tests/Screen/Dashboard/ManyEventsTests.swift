@@ -1,7 +1,7 @@
 import Canvas
 import ClusterControl
 import KeyValue
-import Picture
+import ScreenContent
 import RaftCore
 import RaftEvents
 import RaftSimulator
@@ -9,7 +9,7 @@ import Script
 import Testing
 
 @testable import Dashboard
-@testable import Moment
+@testable import DashboardState
 
 /// The dashboard after more events than a key has time to read.
 struct ManyEventsTests {

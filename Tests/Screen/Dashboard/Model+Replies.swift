@@ -1,4 +1,4 @@
-import Moment
+import DashboardState
 import RaftEvents
 import Script
 

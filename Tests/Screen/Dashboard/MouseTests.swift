@@ -5,7 +5,7 @@ import Effort
 import Explanations
 import KeyValue
 import Lessons
-import Picture
+import ScreenContent
 import RaftCore
 import RaftEvents
 import Script
@@ -14,8 +14,8 @@ import ScreenSupport
 import Testing
 
 @testable import Dashboard
-@testable import Moment
-@testable import Views
+@testable import DashboardState
+@testable import Drawing
 
 struct MouseTests {
     /// The first position of `text` on the screen below `row`.

@@ -1,13 +1,13 @@
 import EffectRunner
 import Effort
 import KeyValue
-import Picture
+import ScreenContent
 import RaftCore
 import RaftEvents
 import Testing
 
 @testable import Dashboard
-@testable import Moment
+@testable import DashboardState
 
 /// The automatic pace, in simulated time.
 struct PaceTests {

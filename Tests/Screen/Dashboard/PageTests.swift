@@ -12,8 +12,8 @@ import ScreenSupport
 import Testing
 
 @testable import Dashboard
-@testable import Moment
-@testable import Views
+@testable import DashboardState
+@testable import Drawing
 
 struct PageTests {
     /// Five nodes that have elected n3, with some writes, one node down, and messages on their way.

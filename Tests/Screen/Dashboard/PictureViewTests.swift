@@ -2,7 +2,7 @@ import Canvas
 import Effort
 import KeyValue
 import Lessons
-import Picture
+import ScreenContent
 import RaftCore
 import RaftEvents
 import Script
@@ -10,7 +10,7 @@ import TestSupport
 import Testing
 
 @testable import Dashboard
-@testable import Moment
+@testable import DashboardState
 
 /// The picture in the dashboard, and the way to the details.
 struct PictureViewTests {

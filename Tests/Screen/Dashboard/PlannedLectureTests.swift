@@ -9,8 +9,8 @@ import Script
 import Testing
 
 @testable import Dashboard
-@testable import Moment
-@testable import Views
+@testable import DashboardState
+@testable import Drawing
 
 /// The lessons of `raft-tui lecture`, played on simulated nodes.
 struct PlannedLectureTests {

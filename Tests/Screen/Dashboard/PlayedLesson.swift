@@ -8,7 +8,7 @@ import Script
 import ScriptPlayer
 
 @testable import Dashboard
-@testable import Moment
+@testable import DashboardState
 
 /// A lesson on simulated nodes, with the dashboard as its audience sees it.
 struct PlayedLesson {

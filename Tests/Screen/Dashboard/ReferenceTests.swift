@@ -3,7 +3,7 @@ import Foundation
 import Testing
 
 @testable import Dashboard
-@testable import Views
+@testable import Drawing
 
 /// Compares the manual's keys for pages and lists with their actions. The other tables of keys are generated.
 struct ReferenceTests {

@@ -4,15 +4,15 @@ import Effort
 import Foundation
 import Lessons
 import PageLinks
-import Picture
+import ScreenContent
 import RaftCore
 import RaftEvents
 import Script
 import Testing
-import WebPicture
+import BrowserDrawing
 
 @testable import Dashboard
-@testable import Moment
+@testable import DashboardState
 
 /// The scene that browsers paint, and the clicks in it.
 struct SceneTests {

@@ -11,8 +11,8 @@ import Script
 import Testing
 
 @testable import Dashboard
-@testable import Moment
-@testable import Views
+@testable import DashboardState
+@testable import Drawing
 
 /// A dashboard over nodes that the test drives, so that its screen is always the same. It starts with the details.
 struct Stage {

@@ -2,15 +2,14 @@ import TestSupport
 import Canvas
 import KeyValue
 import Explanations
-import Painter
 import RaftCore
 import RaftEvents
 import Script
 import Testing
 
 @testable import Dashboard
-@testable import Moment
-@testable import Views
+@testable import DashboardState
+@testable import Drawing
 
 /// Colour is never the only sign: everything also differs in its text or its style.
 struct ThemeTests {

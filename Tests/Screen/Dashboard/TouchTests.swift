@@ -5,7 +5,7 @@ import RaftEvents
 import Testing
 
 @testable import Dashboard
-@testable import Moment
+@testable import DashboardState
 
 struct TouchTests {
     private var phone: Stage { View.picture.stage(rows: 40, columns: 44) }

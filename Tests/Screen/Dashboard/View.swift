@@ -8,7 +8,7 @@ import Script
 import TestSupport
 
 @testable import Dashboard
-@testable import Moment
+@testable import DashboardState
 
 /// The views of the dashboard: the picture, the panes, and everything that opens over them.
 enum View: String, CaseIterable {

@@ -5,7 +5,7 @@ import Script
 import Testing
 
 @testable import Dashboard
-@testable import Moment
+@testable import DashboardState
 
 /// Votes on a lesson's questions, and the summary at the end of a lecture.
 struct VoteTests {

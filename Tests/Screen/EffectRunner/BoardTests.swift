@@ -5,8 +5,8 @@ import EffectRunner
 import Effort
 import Futures
 import Lessons
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents

@@ -1,8 +1,8 @@
 import Canvas
 import EffectRunner
 import Effort
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftCore
 import RaftEvents
 import Testing

@@ -3,7 +3,7 @@ import ClusterControl
 import EffectRunner
 import Effort
 import Homework
-import Moment
+import DashboardState
 import RaftAudit
 import RaftCore
 import RaftEvents

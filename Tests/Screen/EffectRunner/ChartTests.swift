@@ -10,12 +10,11 @@ import RaftEvents
 import ScreenSupport
 import Script
 import Testing
-import Views
 
 @testable import Dashboard
-@testable import Moment
-@testable import Painter
-@testable import Picture
+@testable import DashboardState
+@testable import Drawing
+@testable import ScreenContent
 
 struct ChartTests {
     private static let sizes = [(24, 80), (30, 100), (35, 120), (36, 120), (40, 120), (50, 200)].map {

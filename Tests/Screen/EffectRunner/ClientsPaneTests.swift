@@ -3,16 +3,15 @@ import ClusterControl
 import Effort
 import EffectRunner
 import KeyValue
-import Painter
+import Drawing
 import RaftCore
 import RaftEvents
 import ScreenSupport
 import Testing
-import Views
 
 @testable import Dashboard
-@testable import Moment
-@testable import Picture
+@testable import DashboardState
+@testable import ScreenContent
 
 struct ClientsPaneTests {
     private static let large = Size(rows: 40, columns: 120)

@@ -4,8 +4,8 @@ import Effort
 import Futures
 import Homework
 import Lessons
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftCore
 import RaftEvents
 import Script

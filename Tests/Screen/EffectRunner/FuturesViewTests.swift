@@ -2,12 +2,12 @@ import Canvas
 import EffectRunner
 import Effort
 import Explanations
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftCore
 import RaftEvents
 import Testing
-import Views
+import Drawing
 
 @testable import Dashboard
 

@@ -1,7 +1,7 @@
 import Canvas
 import Effort
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftCore
 import RaftEvents
 import ScreenSupport

@@ -2,16 +2,15 @@ import Canvas
 import EffectRunner
 import Effort
 import Lessons
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftCore
 import RaftEvents
 import ScreenSupport
 import Testing
 
 @testable import Dashboard
-@testable import Painter
-@testable import Views
+@testable import Drawing
 
 /// The places of all parts of the screen, in random windows and situations.
 struct LayoutTests {

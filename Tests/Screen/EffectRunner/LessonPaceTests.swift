@@ -2,8 +2,8 @@ import Canvas
 import EffectRunner
 import Effort
 import Lessons
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftCore
 import RaftEvents
 import Script

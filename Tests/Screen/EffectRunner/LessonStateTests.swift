@@ -2,7 +2,7 @@ import Canvas
 import EffectRunner
 import Effort
 import Foundation
-import Moment
+import DashboardState
 import RaftEvents
 import Script
 import Testing

@@ -9,7 +9,7 @@ import Testing
 
 @testable import Dashboard
 @testable import EffectRunner
-@testable import Moment
+@testable import DashboardState
 @testable import RaftSimulator
 
 /// Sessions whose past has rolled over, or has large values.

@@ -2,7 +2,7 @@ import Canvas
 import EffectRunner
 import Effort
 import KeyValue
-import Moment
+import DashboardState
 import RaftEvents
 import Testing
 

@@ -8,8 +8,8 @@ import ScreenSupport
 import Testing
 
 @testable import Dashboard
-@testable import Moment
-@testable import Picture
+@testable import DashboardState
+@testable import ScreenContent
 
 struct OutageTests {
     private func outages(of session: SimulatedSession, zoom: Int = 0) -> [Outage] {

@@ -2,14 +2,14 @@ import Canvas
 import EffectRunner
 import Effort
 import KeyValue
-import Moment
+import DashboardState
 import RaftAudit
 import RaftCore
 import RaftEvents
 import RaftSimulator
 import Script
 import ScriptPlayer
-import Session
+import TerminalSession
 import Testing
 
 @testable import ClusterControl

@@ -1,14 +1,13 @@
 import Canvas
 import EffectRunner
 import Effort
-import Moment
-import Painter
-import Picture
+import DashboardState
+import Drawing
+import ScreenContent
 import RaftCore
 import RaftEvents
 import ScreenSupport
 import Testing
-import Views
 
 @testable import Dashboard
 

@@ -2,8 +2,8 @@ import Canvas
 import ClusterControl
 import EffectRunner
 import Effort
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftCore
 import RaftEvents
 import ScreenSupport

@@ -3,7 +3,7 @@ import ClusterControl
 import Effort
 import Foundation
 import KeyValue
-import Moment
+import DashboardState
 import RaftCore
 import RaftEvents
 import Testing

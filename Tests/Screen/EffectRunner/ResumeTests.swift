@@ -2,14 +2,14 @@ import Canvas
 import ClusterControl
 import EffectRunner
 import Effort
-import Moment
+import DashboardState
 import RaftAudit
 import RaftCore
 import RaftEvents
 import Script
-import Session
+import TerminalSession
 import Testing
-import Views
+import Drawing
 
 @testable import Dashboard
 

@@ -2,7 +2,7 @@ import Canvas
 import ClusterControl
 import EffectRunner
 import Effort
-import Moment
+import DashboardState
 import RaftCore
 import RaftEvents
 import Script

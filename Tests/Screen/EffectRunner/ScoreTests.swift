@@ -2,7 +2,7 @@ import Canvas
 import EffectRunner
 import Effort
 import Lessons
-import Moment
+import DashboardState
 import RaftCore
 import Script
 import ScreenSupport

@@ -3,7 +3,7 @@ import ClusterControl
 import ClusterTime
 import EffectRunner
 import Lessons
-import Moment
+import DashboardState
 import RaftAudit
 import RaftCore
 import RaftEvents

@@ -1,7 +1,7 @@
 import Canvas
 import EffectRunner
 import Effort
-import Moment
+import DashboardState
 import RaftAudit
 import RaftCore
 import RaftEvents

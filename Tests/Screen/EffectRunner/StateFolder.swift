@@ -1,12 +1,12 @@
 import Foundation
-import Moment
+import DashboardState
 import RaftAudit
 import RaftCore
 import RaftEvents
 import TestSupport
 import Testing
 
-@testable import Session
+@testable import TerminalSession
 
 /// A folder of saved runs, with a list of what it must hold. Each run is known by its only argument.
 final class StateFolder {

@@ -2,14 +2,13 @@ import Canvas
 import EffectRunner
 import Effort
 import KeyValue
-import Moment
-import Painter
-import Picture
+import DashboardState
+import Drawing
+import ScreenContent
 import RaftCore
 import RaftEvents
 import TestSupport
 import Testing
-import Views
 
 @testable import Dashboard
 

@@ -2,14 +2,13 @@ import Canvas
 import Dashboard
 import EffectRunner
 import Effort
-import Moment
-import Painter
-import Picture
+import DashboardState
+import Drawing
+import ScreenContent
 import RaftCore
 import RaftEvents
 import ScreenSupport
 import Testing
-import Views
 
 /// What a class sees of single commands at the automatic pace: in the present, in the past, and in the console.
 struct StoryTests {

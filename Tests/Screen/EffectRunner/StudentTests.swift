@@ -2,15 +2,14 @@ import Canvas
 import EffectRunner
 import Effort
 import Lessons
-import Moment
-import Painter
-import Picture
+import DashboardState
+import Drawing
+import ScreenContent
 import RaftCore
 import RaftEvents
 import ScreenSupport
 import Script
 import Testing
-import Views
 
 @testable import Dashboard
 

@@ -3,7 +3,7 @@ import EffectRunner
 import Effort
 import Homework
 import Lessons
-import Moment
+import DashboardState
 import RaftCore
 import RaftEvents
 import Script

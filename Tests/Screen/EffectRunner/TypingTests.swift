@@ -1,7 +1,7 @@
 import Canvas
 import EffectRunner
 import Effort
-import Moment
+import DashboardState
 import RaftCore
 import RaftEvents
 import Testing

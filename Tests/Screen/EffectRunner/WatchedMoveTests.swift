@@ -1,8 +1,8 @@
 import Dashboard
 import EffectRunner
 import Lessons
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftEvents
 import Testing
 

@@ -1,8 +1,8 @@
 import Canvas
 import ClusterControl
 import Effort
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftCore
 import RaftEvents
 import ScreenSupport
@@ -10,7 +10,7 @@ import Testing
 
 @testable import Dashboard
 @testable import EffectRunner
-@testable import Views
+@testable import Drawing
 
 /// Commands in the past, from the key to the screen.
 struct WhatIfSessionTests {

@@ -1,7 +1,7 @@
 import RaftCore
 import RaftEvents
 
-@testable import Picture
+@testable import ScreenContent
 
 /// Checks that a line about several nodes names exactly those that took part, by the events.
 struct FoldWitness {

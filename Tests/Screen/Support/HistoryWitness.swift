@@ -2,7 +2,7 @@ import KeyValue
 import RaftCore
 import RaftEvents
 
-@testable import Picture
+@testable import ScreenContent
 
 /// Compares a history with the events: each fault, election and answer must be in it, on a line of its own or in a run.
 package enum HistoryWitness {

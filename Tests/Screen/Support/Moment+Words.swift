@@ -1,5 +1,5 @@
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 
 extension Moment {
     /// The history's lines as the screen shows them, the oldest first.

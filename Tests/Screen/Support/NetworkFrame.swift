@@ -1,8 +1,8 @@
 import Canvas
-import Picture
+import ScreenContent
 import RaftCore
 
-@testable import Painter
+@testable import Drawing
 
 /// The network's cells in one frame, read as a viewer reads them: words that are close together form one label.
 package struct NetworkFrame {

@@ -1,6 +1,6 @@
 import RaftEvents
 
-@testable import Picture
+@testable import ScreenContent
 @testable import RaftCore
 @testable import RaftReplica
 @testable import RaftSimulator

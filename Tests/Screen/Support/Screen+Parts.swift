@@ -1,9 +1,8 @@
 import Canvas
 import Dashboard
-import Moment
-import Painter
-import Picture
-import Views
+import DashboardState
+import Drawing
+import ScreenContent
 
 // Parts of the screen as text, so that a test finds its words only where they belong.
 

@@ -2,7 +2,7 @@ import Explanations
 import RaftEvents
 
 @testable import ClusterTime
-@testable import Picture
+@testable import ScreenContent
 @testable import RaftCore
 @testable import RaftReplica
 

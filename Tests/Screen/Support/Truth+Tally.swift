@@ -1,4 +1,4 @@
-@testable import Picture
+@testable import ScreenContent
 @testable import RaftCore
 
 // Tallies, compared with the memory of the node that counts.

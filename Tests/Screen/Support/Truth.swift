@@ -4,7 +4,7 @@ import RaftEvents
 import RaftStorage
 
 @testable import ClusterTime
-@testable import Picture
+@testable import ScreenContent
 @testable import RaftCore
 @testable import RaftReplica
 @testable import RaftSimulator

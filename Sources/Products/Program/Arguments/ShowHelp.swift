@@ -6,7 +6,7 @@ import Dashboard
 import Platform
 import RaftEvents
 import Script
-import Session
+import TerminalSession
 import CommandLineIO
 
 /// `raft-tui help`: the help of a subcommand, or of a key, command or condition of the dashboard.

@@ -7,7 +7,7 @@ import ProgramCluster
 import RaftCore
 import RaftSimulator
 import Script
-import Session
+import TerminalSession
 
 /// Options shared by the commands that start a cluster.
 struct ClusterOptions: ParsableArguments {

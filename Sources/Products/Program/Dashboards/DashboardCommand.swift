@@ -1,6 +1,6 @@
 import ArgumentParser
 import Platform
-import Session
+import TerminalSession
 
 /// A subcommand that opens the dashboard on new nodes, and that `--resume` can repeat.
 protocol DashboardCommand: ParsableCommand {

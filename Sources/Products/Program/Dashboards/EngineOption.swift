@@ -3,7 +3,7 @@ import ClusterControl
 import Lessons
 import Phones
 import ProgramCluster
-import Session
+import TerminalSession
 
 /// The Raft implementation that a cluster's nodes run.
 enum Engine: Hashable, Sendable, CustomStringConvertible {

@@ -5,7 +5,7 @@ import ClusterControl
 import EffectRunner
 import EtcdCluster
 import LiveCluster
-import Moment
+import DashboardState
 import ProgramCluster
 import RaftCore
 import RaftEvents
@@ -13,7 +13,7 @@ import RaftSimulator
 import RealNode
 import Script
 import ScriptPlayer
-import Session
+import TerminalSession
 import CommandLineIO
 
 /// `raft-tui` without a subcommand: opens the dashboard on new nodes.

@@ -2,9 +2,9 @@ import ArgumentParser
 import ClusterControl
 import Dashboard
 import GoLab
-import Moment
+import DashboardState
 import RaftEvents
-import Session
+import TerminalSession
 import CommandLineIO
 import TraceFiles
 

@@ -1,8 +1,8 @@
 import ArgumentParser
 import Canvas
-import Moment
+import DashboardState
 import ProgramCluster
-import Session
+import TerminalSession
 import CommandLineIO
 import TraceFiles
 

@@ -1,5 +1,5 @@
 import ArgumentParser
-import Session
+import TerminalSession
 import CommandLineIO
 import WatchedCluster
 

@@ -1,6 +1,6 @@
 import ArgumentParser
 import EtcdCluster
-import Session
+import TerminalSession
 import CommandLineIO
 
 /// `raft-tui etcd`: the dashboard on real etcd.

@@ -7,7 +7,7 @@ import RaftEvents
 import RaftStorage
 import RaftTransport
 import Script
-import Session
+import TerminalSession
 import CommandLineIO
 import StandaloneNode
 import Synchronization

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Essentials
 import Lessons
-import Session
+import TerminalSession
 import CommandLineIO
 
 /// `raft-tui faq`: lists the frequent questions, or presents the answer to one.

@@ -2,7 +2,7 @@ import ArgumentParser
 import Essentials
 import PageLinks
 import Platform
-import Session
+import TerminalSession
 
 /// The option that says where links lead.
 struct PageOption: ParsableArguments {

@@ -2,7 +2,7 @@ import ArgumentParser
 import Lessons
 import LiveCluster
 import Script
-import Session
+import TerminalSession
 import CommandLineIO
 
 /// `raft-tui lecture`: presents lessons one after the other.

@@ -12,7 +12,7 @@ import RaftEvents
 import RaftSimulator
 import Script
 import ScriptPlayer
-import Session
+import TerminalSession
 import CommandLineIO
 import TraceFiles
 

@@ -4,7 +4,7 @@ import Futures
 import Platform
 import RaftCore
 import Script
-import Session
+import TerminalSession
 import CommandLineIO
 
 /// `raft-tui futures`: opens nodes with typed logs, or prints the answers about them.

@@ -1,11 +1,10 @@
 import ClusterControl
 import KeyValue
-import Moment
-import Painter
-import Picture
+import DashboardState
+import Drawing
+import ScreenContent
 import RaftCore
 import RaftEvents
-import Views
 
 // Traffic, chaos, and the pane that shows what they cost the clients.
 

@@ -2,13 +2,12 @@ import Canvas
 import TextColumns
 import ClusterControl
 import KeyValue
-import Moment
-import Painter
-import Picture
+import DashboardState
+import Drawing
+import ScreenContent
 import RaftCore
 import RaftEvents
 import Script
-import Views
 
 // The actions on nodes, links and the store.
 

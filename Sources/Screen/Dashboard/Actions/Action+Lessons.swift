@@ -1,6 +1,6 @@
 import ClusterControl
 import Lessons
-import Moment
+import DashboardState
 import RaftEvents
 import Script
 

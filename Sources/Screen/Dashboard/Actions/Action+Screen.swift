@@ -1,12 +1,11 @@
 import Basics
 import Canvas
 import TextColumns
-import Moment
-import Painter
-import Picture
+import DashboardState
+import Drawing
+import ScreenContent
 import RaftEvents
 import Script
-import Views
 
 // The actions that change only the screen.
 

@@ -1,5 +1,5 @@
 import ClusterControl
-import Moment
+import DashboardState
 import RaftAudit
 import RaftEvents
 

@@ -1,6 +1,6 @@
 import ClusterControl
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftEvents
 import Script
 

@@ -1,11 +1,11 @@
 import ClusterControl
 import Futures
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftAudit
 import RaftEvents
 import Script
-import Views
+import Drawing
 
 // The actions that open a view or a page.
 

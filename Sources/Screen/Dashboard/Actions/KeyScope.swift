@@ -1,6 +1,6 @@
 import Canvas
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import Script
 
 /// A pane or a view, with the actions that work there. Its own come first, then those of all panes or all views, and then

@@ -1,10 +1,9 @@
 import Canvas
 import ClusterControl
-import Moment
-import Painter
-import Picture
+import DashboardState
+import Drawing
+import ScreenContent
 import Script
-import Views
 
 /// A place that offers actions. Each action has its own labels, and this file has their order.
 package enum Surface: Hashable, Sendable, CaseIterable {

@@ -1,6 +1,6 @@
 import Canvas
 import Script
-import Views
+import Drawing
 
 extension Help {
     /// Returns the signs of the panes, with their meanings.

@@ -1,8 +1,8 @@
-import Moment
+import DashboardState
 import ClusterControl
 import RaftCore
 import Script
-import Views
+import Drawing
 
 extension HelpGroup {
     init(_ title: String, _ entries: HelpEntry...) { self.init(title, entries) }

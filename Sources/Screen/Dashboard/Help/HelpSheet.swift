@@ -1,8 +1,7 @@
 import Canvas
 import TextColumns
-import Moment
-import Painter
-import Views
+import DashboardState
+import Drawing
 
 /// The content of the help's first page: the keys that work now, grouped by purpose, and the main signs below them.
 struct HelpSheet {

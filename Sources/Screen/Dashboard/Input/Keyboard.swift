@@ -1,10 +1,10 @@
 import Canvas
 import ClusterControl
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftEvents
 import Script
-import Views
+import Drawing
 
 /// Tracks the timing of key presses, to detect held keys and commands that are typed without the colon. Terminals send no
 /// key-up event, so a silence counts as the release.

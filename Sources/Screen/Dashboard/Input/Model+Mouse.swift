@@ -1,11 +1,11 @@
 import Canvas
 import Futures
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftCore
 import RaftEvents
 import Script
-import Views
+import Drawing
 
 // The mouse: a click triggers a button's action, cuts or heals a link, or selects an item. A click on a selected item
 // opens it.

@@ -1,6 +1,6 @@
 import ClusterControl
 import Explanations
-import Moment
+import DashboardState
 import RaftCore
 import RaftEvents
 import Script

@@ -1,5 +1,5 @@
 import Basics
-import Picture
+import ScreenContent
 import RaftCore
 import RaftEvents
 import Script

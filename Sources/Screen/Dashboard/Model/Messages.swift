@@ -1,7 +1,7 @@
 import Canvas
 import ClusterControl
 import Futures
-import Moment
+import DashboardState
 import RaftAudit
 import RaftCore
 import RaftEvents

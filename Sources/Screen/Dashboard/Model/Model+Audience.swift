@@ -1,7 +1,7 @@
 import Basics
-import Moment
+import DashboardState
 import Script
-import Views
+import Drawing
 
 // The audience's web page, and the votes on a lesson's question.
 

@@ -1,11 +1,11 @@
 import ClusterControl
 import KeyValue
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftEvents
 import Script
 import ScriptPlayer
-import Views
+import Drawing
 
 // The user's commands.
 

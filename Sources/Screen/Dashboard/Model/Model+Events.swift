@@ -3,12 +3,12 @@ import TextColumns
 import ClusterControl
 import Explanations
 import KeyValue
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents
-import Views
+import Drawing
 
 // The cluster's events, and the notices that they cause.
 

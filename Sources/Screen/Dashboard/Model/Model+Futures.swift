@@ -1,6 +1,6 @@
 import Futures
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftCore
 import Script
 import ScriptPlayer

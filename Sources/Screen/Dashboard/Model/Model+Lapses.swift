@@ -1,4 +1,4 @@
-import Moment
+import DashboardState
 
 // The model removes a hint and closes the choice of a link after a timeout. All times are real times in nanoseconds.
 extension Model {

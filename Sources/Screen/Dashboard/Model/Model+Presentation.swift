@@ -2,13 +2,13 @@ import ClusterControl
 import Explanations
 import Futures
 import Lessons
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftAudit
 import RaftEvents
 import Script
 import ScriptPlayer
-import Views
+import Drawing
 
 // Presenting a lesson with a remote control: Page Down continues, Page Up shows the previous step and the cluster as it
 // was then. If a command has changed the cluster, the lesson continues on a fresh one, because running nodes can't

@@ -1,12 +1,12 @@
 import ClusterControl
 import Explanations
 import Lessons
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftAudit
 import RaftEvents
 import Script
-import Views
+import Drawing
 
 // The lines that are entered at the prompt.
 

@@ -1,7 +1,7 @@
 import Canvas
 import ClusterControl
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents

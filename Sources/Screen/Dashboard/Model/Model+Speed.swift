@@ -1,10 +1,10 @@
 import ClusterControl
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftEvents
 import Script
 import ScriptPlayer
-import Views
+import Drawing
 
 // The clock's speed: the user's choice, and what overrides it on one cluster.
 

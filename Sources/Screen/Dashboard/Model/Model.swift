@@ -2,8 +2,8 @@ import Canvas
 import ClusterControl
 import Explanations
 import KeyValue
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents

@@ -1,9 +1,8 @@
 import Canvas
 import TextColumns
-import Moment
-import Painter
+import DashboardState
+import Drawing
 import Script
-import Views
 
 /// The first page of the help: the most useful keys that work now, each with its effect on this cluster.
 final class ActionList: Overlay {

@@ -2,11 +2,10 @@ import Canvas
 import ClusterControl
 import KeyValue
 import Lessons
-import Moment
-import Painter
+import DashboardState
+import Drawing
 import RaftEvents
 import Script
-import Views
 
 /// The prompt that stays open, below its commands and their answers.
 final class ConsoleOverlay: Overlay {

@@ -1,10 +1,9 @@
 import Canvas
 import TextColumns
-import Moment
-import Painter
+import DashboardState
+import Drawing
 import RaftEvents
 import Script
-import Views
 
 /// The whole help, which typing filters: keys and commands on the left, explanations on the right. A narrow terminal
 /// shows them below each other.

@@ -1,10 +1,9 @@
 import Canvas
 import TextColumns
 import Lessons
-import Moment
-import Painter
+import DashboardState
+import Drawing
 import Script
-import Views
 
 /// The course, or the parts of a lecture. Typing searches them, and Enter starts the chosen one.
 final class LessonList: Overlay {

@@ -1,5 +1,5 @@
 import Canvas
-import Moment
+import DashboardState
 import RaftEvents
 import ScriptPlayer
 

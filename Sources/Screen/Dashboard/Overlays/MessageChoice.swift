@@ -1,10 +1,10 @@
 import Canvas
 import ClusterControl
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftCore
 import RaftEvents
-import Views
+import Drawing
 
 /// The message that the user has pointed at.
 struct MessagePick: Sendable {

@@ -1,8 +1,8 @@
 import Canvas
 import Lessons
-import Moment
+import DashboardState
 import RaftCore
-import Views
+import Drawing
 
 /// Something that opens over the cluster and gets the input first: the prompt, a list, a choice or a page.
 ///

@@ -1,4 +1,4 @@
-import Views
+import Drawing
 
 /// The open overlays. The top one gets the input, and closing it uncovers the one below.
 struct OverlayStack: Sendable {

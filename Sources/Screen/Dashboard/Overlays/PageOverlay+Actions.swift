@@ -2,10 +2,10 @@ import Canvas
 import ClusterControl
 import Explanations
 import Lessons
-import Moment
+import DashboardState
 import RaftCore
 import RaftEvents
-import Views
+import Drawing
 
 // The keys of all pages, the letters of some, and the links on their lines.
 

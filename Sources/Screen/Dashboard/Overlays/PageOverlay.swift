@@ -1,9 +1,8 @@
 import Canvas
 import TextColumns
-import Moment
-import Painter
+import DashboardState
+import Drawing
 import RaftEvents
-import Views
 
 /// A page over the cluster, with its selected line.
 final class PageOverlay: Overlay {

@@ -1,6 +1,6 @@
 import Canvas
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 
 /// The line in which the filter of the events, or of the enlarged store's keys, is typed.
 final class PaneFilter: Overlay {

@@ -1,11 +1,11 @@
 import Canvas
 import ClusterControl
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftCore
 import RaftEvents
 import Script
-import Views
+import Drawing
 
 /// The preview of a partition, in which nodes can be moved across the wall.
 final class PartitionPreview: Overlay {

@@ -1,10 +1,9 @@
 import Canvas
 import ClusterControl
-import Moment
-import Painter
+import DashboardState
+import Drawing
 import RaftEvents
 import Script
-import Views
 
 /// The line that is typed at the prompt, with the lines typed before (Up, Down) and its completion (Tab).
 struct Prompt: Sendable {

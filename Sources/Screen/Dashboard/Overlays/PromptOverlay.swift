@@ -1,6 +1,6 @@
 import Canvas
 import Lessons
-import Moment
+import DashboardState
 import RaftEvents
 import Script
 

@@ -1,9 +1,8 @@
 import Canvas
 import TextColumns
 import Lessons
-import Moment
-import Painter
-import Views
+import DashboardState
+import Drawing
 
 /// The list of frequent questions, which typing filters. Enter plays the chosen answer.
 final class QuestionList: Overlay {

@@ -1,7 +1,7 @@
 import Canvas
 import TextColumns
-import Moment
-import Views
+import DashboardState
+import Drawing
 
 /// The result of a test or of the course. Enter starts the selected suggestion.
 final class ReportList: Overlay {

@@ -1,6 +1,6 @@
 import Basics
 import Canvas
-import Moment
+import DashboardState
 
 /// The offer of a new cluster.
 final class SizeChoice: Overlay {

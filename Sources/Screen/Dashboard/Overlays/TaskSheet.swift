@@ -1,11 +1,10 @@
 import Canvas
 import TextColumns
 import ClusterControl
-import Moment
-import Painter
+import DashboardState
+import Drawing
 import RaftEvents
 import Script
-import Views
 
 /// A task's text, the way to play it, and the hints that the student has asked for.
 final class TaskSheet: Overlay {

@@ -2,7 +2,7 @@ import Canvas
 import ClusterControl
 import Dashboard
 import Homework
-import Moment
+import DashboardState
 
 // Connects a task's workbench to the screen, the clock, and the kept scripts.
 

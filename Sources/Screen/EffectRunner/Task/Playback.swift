@@ -1,6 +1,6 @@
 import Dashboard
 import Homework
-import Moment
+import DashboardState
 import RaftAudit
 import RaftCore
 import RaftEvents

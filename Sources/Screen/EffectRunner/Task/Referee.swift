@@ -1,6 +1,6 @@
 import ClusterControl
 import Homework
-import Moment
+import DashboardState
 import RaftEvents
 import Script
 import ScriptPlayer

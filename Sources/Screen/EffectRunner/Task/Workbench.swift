@@ -4,7 +4,7 @@ import Dashboard
 import Homework
 import KeyValue
 import Lessons
-import Moment
+import DashboardState
 import RaftAudit
 import RaftEvents
 import Script

@@ -1,7 +1,7 @@
 import Dashboard
 import EffectRunner
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftCore
 import RaftEvents
 import ScreenSupport

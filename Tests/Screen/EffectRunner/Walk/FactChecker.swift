@@ -2,17 +2,16 @@ import Canvas
 import EffectRunner
 import Homework
 import Lessons
-import Painter
+import Drawing
 import RaftAudit
 import RaftCore
 import RaftEvents
 import RaftSimulator
 import ScreenSupport
-import Views
 
 @testable import Dashboard
-@testable import Moment
-@testable import Picture
+@testable import DashboardState
+@testable import ScreenContent
 
 /// Watches a session, and collects every statement that the nodes contradict, at once or by what they do next.
 final class FactChecker {

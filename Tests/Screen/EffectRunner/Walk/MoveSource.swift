@@ -1,5 +1,5 @@
 import Lessons
-import Moment
+import DashboardState
 import RaftCore
 import RaftEvents
 import Script

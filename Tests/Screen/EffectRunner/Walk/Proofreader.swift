@@ -1,13 +1,12 @@
 import Canvas
 import Futures
 import KeyValue
-import Moment
-import Painter
-import Picture
+import DashboardState
+import Drawing
+import ScreenContent
 import RaftCore
 import RaftEvents
 import ScreenSupport
-import Views
 
 /// Reads the characters on the screen, and compares their English with the events up to the moment that they show.
 struct Proofreader {

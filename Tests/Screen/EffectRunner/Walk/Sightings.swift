@@ -1,5 +1,5 @@
 import Foundation
-import Picture
+import ScreenContent
 
 /// The screens on which each kind of sentence was seen.
 struct Sightings {
@@ -33,7 +33,8 @@ struct Sightings {
     static func allKinds() throws -> Set<String> {
         var kinds: Set<String> = []
         for (type, file) in files {
-            let path = URL(filePath: #filePath).appending(path: "../../../../../Sources/Screen/Picture/\(file).swift")
+            let path = URL(filePath: #filePath).appending(
+                path: "../../../../../Sources/Screen/ScreenContent/\(file).swift")
             let lines = try String(contentsOf: path.standardized, encoding: .utf8).split(separator: "\n")
             let rest = lines.drop { !$0.contains("enum \(type):") }
             let indent = String(rest.first?.prefix { $0 == " " } ?? "")

@@ -2,15 +2,14 @@ import Canvas
 import Dashboard
 import EffectRunner
 import KeyValue
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftCore
 import RaftEvents
 import RaftSimulator
 import ScreenSupport
 
-@testable import Painter
-@testable import Views
+@testable import Drawing
 
 /// Watches a session, and collects what is untidy.
 final class Viewer {

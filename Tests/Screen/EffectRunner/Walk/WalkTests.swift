@@ -4,7 +4,7 @@ import EffectRunner
 import Effort
 import Foundation
 import Lessons
-import Moment
+import DashboardState
 import RaftCore
 import RaftEvents
 import Script

@@ -2,15 +2,15 @@ import Canvas
 import ClusterControl
 import EffectRunner
 import Lessons
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents
 import RaftSimulator
 import ScreenSupport
 import Script
-import Views
+import Drawing
 
 @testable import Dashboard
 

@@ -1,7 +1,7 @@
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 import Script
-import Views
+import Drawing
 
 // The actions that all panes share.
 

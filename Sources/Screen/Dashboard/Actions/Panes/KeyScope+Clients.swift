@@ -1,10 +1,9 @@
-import Moment
-import Painter
-import Picture
+import DashboardState
+import Drawing
+import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents
-import Views
 
 extension KeyScope {
     static let clients = KeyScope(

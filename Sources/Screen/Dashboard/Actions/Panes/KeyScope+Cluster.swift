@@ -1,5 +1,5 @@
-import Moment
-import Views
+import DashboardState
+import Drawing
 
 extension KeyScope {
     static let cluster = KeyScope(

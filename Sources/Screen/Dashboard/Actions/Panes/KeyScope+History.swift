@@ -1,5 +1,5 @@
-import Moment
-import Picture
+import DashboardState
+import ScreenContent
 
 extension KeyScope {
     static let history = KeyScope(

@@ -1,8 +1,7 @@
-import Moment
-import Painter
-import Picture
+import DashboardState
+import Drawing
+import ScreenContent
 import RaftCore
-import Views
 
 extension KeyScope {
     static let logs = KeyScope(

@@ -1,7 +1,6 @@
-import Moment
-import Painter
-import Picture
-import Views
+import DashboardState
+import Drawing
+import ScreenContent
 
 extension KeyScope {
     static let store = KeyScope(

@@ -1,4 +1,4 @@
-import Moment
+import DashboardState
 import Script
 
 // The actions that all views share.

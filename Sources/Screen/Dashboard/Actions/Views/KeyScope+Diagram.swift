@@ -1,4 +1,4 @@
-import Moment
+import DashboardState
 
 extension KeyScope {
     static let diagram = KeyScope(

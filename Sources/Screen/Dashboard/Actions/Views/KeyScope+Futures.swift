@@ -1,5 +1,5 @@
 import Futures
-import Moment
+import DashboardState
 import RaftCore
 import RaftEvents
 
