@@ -1,6 +1,6 @@
-import TextColumns
 import RaftCore
 import RaftEvents
+import TextColumns
 
 extension ClusterState {
     /// Whether all running members have the same log on disk, and have committed and applied all of it. For nodes of which

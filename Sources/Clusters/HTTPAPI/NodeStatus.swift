@@ -32,7 +32,7 @@ package struct NodeStatus: Codable, Hashable, Sendable {
     package var members: [NodeID]
     /// The number of keys.
     package var keys: Int
-    /// As in ``NodeFaults``.
+    /// As in ``FaultStatus``.
     package var faults: [String]
     package var undo: [String]
     /// The members with which the cluster began, while they are still its members; otherwise `nil`.
@@ -70,7 +70,7 @@ package struct NodeStatus: Codable, Hashable, Sendable {
 
 /// A node's standing faults: those that commands have caused and not undone. While the node is down, its process
 /// responds with them to `GET /status`.
-package struct NodeFaults: Codable, Hashable, Sendable {
+package struct FaultStatus: Codable, Hashable, Sendable {
     /// That the node is down, and how to continue; `nil` while it runs.
     var error: String?
     package var node: NodeID

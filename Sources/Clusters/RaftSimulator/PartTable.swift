@@ -1,11 +1,11 @@
 import RaftCore
 
-/// A part of a small world's state: a node, a message, or the history (``Past``). The nodes in it can be renamed.
+/// A part of a small world's state: a node, a message, or the history (``HistoryVariables``). The nodes in it can be renamed.
 protocol Part: Sendable {
     associatedtype Identity: Hashable
     /// Returns what identifies the part after the nodes are renamed. Two parts are the same if their identities are
     /// equal.
-    func identity(under renaming: Renaming) -> Identity
+    func identity(under renaming: NodePermutation) -> Identity
 }
 
 /// Stores each distinct part of one kind once, by number, with its fingerprint for each renaming of the nodes. A small
@@ -14,11 +14,11 @@ struct PartTable<Element: Part>: Sendable where Element.Identity: Sendable {
     private(set) var elements: [Element] = []
     private var fingerprints: ContiguousArray<Fingerprint> = []
     private var numbers: [Element.Identity: UInt32] = [:]
-    private let renamings: [Renaming]
+    private let renamings: [NodePermutation]
     private let domain: Int
 
     /// Creates an empty catalogue. `domain` keeps its fingerprints apart from those of other kinds of parts.
-    init(renamings: [Renaming], domain: Int) {
+    init(renamings: [NodePermutation], domain: Int) {
         self.renamings = renamings
         self.domain = domain
     }
@@ -45,5 +45,5 @@ struct PartTable<Element: Part>: Sendable where Element.Identity: Sendable {
 }
 
 extension Message: Part {
-    func identity(under renaming: Renaming) -> Message { renamed(by: renaming) }
+    func identity(under renaming: NodePermutation) -> Message { renamed(by: renaming) }
 }

@@ -49,7 +49,7 @@ struct ProtocolState: Hashable, Sendable {
     }
 
     /// The same state in a cluster with renamed nodes.
-    func renamed(by renaming: Renaming) -> ProtocolState {
+    func renamed(by renaming: NodePermutation) -> ProtocolState {
         var state = self
         state.id = renaming.name(of: id)
         state.votedFor = votedFor.map { renaming.name(of: $0) }
@@ -74,18 +74,18 @@ extension Raft {
 
 /// A permutation of the nodes of a cluster. Raft treats all nodes alike, so a renamed cluster behaves like the
 /// original.
-struct Renaming: Hashable, Sendable {
+struct NodePermutation: Hashable, Sendable {
     private let names: [NodeID]
 
     /// All permutations of the nodes 1…`count`. The first one changes nothing.
-    static func all(count: Int) -> [Renaming] {
+    static func all(count: Int) -> [NodePermutation] {
         var rows: [[NodeID]] = [[]]
         for _ in 0..<count {
             rows = rows.flatMap { row in
                 (1...count).map { NodeID($0) }.filter { !row.contains($0) }.map { row + [$0] }
             }
         }
-        return rows.map { Renaming(names: $0) }
+        return rows.map { NodePermutation(names: $0) }
     }
 
     func name(of node: NodeID) -> NodeID { names[Int(node.rawValue) - 1] }
@@ -95,7 +95,7 @@ struct Renaming: Hashable, Sendable {
 
 extension Message {
     /// The same message in a cluster with renamed nodes.
-    func renamed(by renaming: Renaming) -> Message {
+    func renamed(by renaming: NodePermutation) -> Message {
         var message = self
         message.from = renaming.name(of: from)
         message.to = renaming.name(of: to)
@@ -104,7 +104,7 @@ extension Message {
 }
 
 extension Role {
-    fileprivate func renamed(by renaming: Renaming) -> Role {
+    fileprivate func renamed(by renaming: NodePermutation) -> Role {
         switch self {
         case .follower(var following):
             following.leader = following.leader.map { renaming.name(of: $0) }
@@ -124,7 +124,7 @@ extension Role {
 }
 
 extension Ballot {
-    fileprivate func renamed(by renaming: Renaming) -> Ballot {
+    fileprivate func renamed(by renaming: NodePermutation) -> Ballot {
         Ballot(granted: renaming.names(of: granted), rejected: renaming.names(of: rejected))
     }
 }

@@ -93,7 +93,7 @@ extension SmallServer: Part {
         var writes: [Write]
     }
 
-    func identity(under renaming: Renaming) -> Identity {
+    func identity(under renaming: NodePermutation) -> Identity {
         var identity = Identity(state: raft.protocolState.renamed(by: renaming), disk: disk, writes: writes)
         identity.disk.hardState.vote = disk.hardState.vote.map { renaming.name(of: $0) }
         for (index, write) in writes.enumerated() {

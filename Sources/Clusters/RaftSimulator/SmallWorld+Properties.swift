@@ -1,12 +1,12 @@
 import RaftAudit
 import RaftCore
 
-// Checks the properties of a small world. ``Past`` checks those that need the history.
+// Checks the properties of a small world. ``HistoryVariables`` checks those that need the history.
 
 extension SmallWorld {
     /// Returns what a step adds to the history.
-    func addition(by move: Move, before: Raft, after: Raft, _ messages: [Message]) -> Past.Addition {
-        var addition = Past.Addition(node: after.id, term: after.currentTerm)
+    func addition(by move: Move, before: Raft, after: Raft, _ messages: [Message]) -> HistoryVariables.Addition {
+        var addition = HistoryVariables.Addition(node: after.id, term: after.currentTerm)
         addition.isCommand = move.kind == .command
         addition.isCrash = move.kind == .crash
         addition.isSnapshot = move.kind == .snapshot

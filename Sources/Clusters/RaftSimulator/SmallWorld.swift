@@ -29,14 +29,14 @@ package struct SmallWorld: Sendable {
 
     var servers: PartTable<SmallServer>
     var messages: PartTable<Message>
-    var pasts: PartTable<Past>
+    var pasts: PartTable<HistoryVariables>
     /// The properties of each message (`letters`) and each node (`standings`) that decide whether a message can still
     /// make a difference. The index is the number in ``messages`` or ``servers``.
     private(set) var letters: [Letter] = []
     private(set) var standings: [StateWord] = []
     /// The nodes' reactions to inputs, by the numbers in ``stepNumbers``.
     var steps: [Step] = []
-    var additions: [Past.Addition] = []
+    var additions: [HistoryVariables.Addition] = []
     var stepNumbers = FingerprintTable()
     var deliveries = Deliveries()
     /// The histories after steps, by the numbers in ``historyNumbers``.
@@ -44,7 +44,7 @@ package struct SmallWorld: Sendable {
     var historyNumbers = FingerprintTable()
     /// The automatic moves that only sent messages, in order; `nil` if they are not recorded.
     var sendings: [Move]?
-    let renamings: [Renaming]
+    let renamings: [NodePermutation]
 
     /// Limits that make the number of states finite.
     package struct Bounds: Hashable, Sendable {
@@ -99,7 +99,7 @@ package struct SmallWorld: Sendable {
         settings.limits.inflightMessagesMax = 1
         for rule in rules { settings.rules[rule] = false }
         self.settings = settings
-        let all = Renaming.all(count: bounds.nodes)
+        let all = NodePermutation.all(count: bounds.nodes)
         // Configurations contain the nodes' names, so nodes are no longer alike when members change.
         renamings = bounds.isSymmetric && bounds.changes == 0 ? all : [all[0]]
         servers = PartTable(renamings: renamings, domain: 1)
@@ -113,7 +113,7 @@ package struct SmallWorld: Sendable {
         let numbers = configuration.voters.map { node in
             number(of: SmallServer(id: node, configuration: configuration, settings: settings))
         }
-        return State(servers: numbers, past: pasts.number(of: Past()))
+        return State(servers: numbers, past: pasts.number(of: HistoryVariables()))
     }
 
     mutating func number(of server: SmallServer) -> UInt32 {

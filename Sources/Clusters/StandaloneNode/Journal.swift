@@ -1,10 +1,10 @@
+import CommandLineIO
 import Dispatch
 import Explanations
 import NodeForHTTP
 import Platform
 import RaftCore
 import RaftEvents
-import CommandLineIO
 import Synchronization
 
 /// The log of a node process, on standard error: starts and failures, changes of role, term or leader, injected faults,

@@ -1,11 +1,11 @@
-import TextColumns
 import ClusterControl
+import CommandLineIO
 import Explanations
 import KeyValue
 import RaftCore
 import RaftEvents
 import RaftStorage
-import CommandLineIO
+import TextColumns
 
 /// The content of a node's directory as text. Nothing is repaired, and damage is shown where it is.
 package struct LogListing {

@@ -92,7 +92,7 @@ package final class Server: Sendable {
             return NIOLoopBound(clients, eventLoop: loop)
         }.wait()
         host.execute { [peers = options.peers] host in
-            let reporter = Reporter(report)
+            let reporter = NodeReporter(report)
             host.listener = reporter.listen
             let parts = NIOLoopBound((reporter: reporter, host: host), eventLoop: loop)
             loop.scheduleRepeatedTask(initialDelay: .seconds(1), delay: .seconds(1)) { _ in

@@ -32,7 +32,7 @@ package struct ServerState: Hashable, Sendable {
 }
 
 /// Turns the events of a standalone node into reports. Confined to the node's event loop.
-final class Reporter {
+final class NodeReporter {
     private let report: (ServerReport) -> Void
     private var lastState: ServerState?
     /// The run whose start was reported last. A second start within one run is that of a new incarnation.
@@ -51,7 +51,7 @@ final class Reporter {
         host.endpoint?.reconnect()
         let problems = host.problems
         ages = problems.reduce(into: [:]) { $0[$1] = ages[$1, default: 0] + 1 }
-        for problem in problems where ages[problem] == Reporter.reportedAge { report(.problem(problem)) }
+        for problem in problems where ages[problem] == NodeReporter.reportedAge { report(.problem(problem)) }
     }
 
     /// Reports what the operator should know of a turn's events, and the node's term, role and leader if one of them has

@@ -1,5 +1,5 @@
-import CZlib
 import CommandLineIO
+import CZlib
 
 /// The bytes of a log file, or of standard input for `-`. gzip is unpacked.
 ///

@@ -1,7 +1,7 @@
 import Basics
+import CommandLineIO
 import Essentials
 import Platform
-import CommandLineIO
 
 /// Reads log files of any size, a part at a time.
 package enum LogInput {

@@ -1,11 +1,11 @@
-import TextColumns
+import CommandLineIO
 import Essentials
 import Explanations
 import RaftAudit
 import RaftCore
 import RaftEvents
 import Scratch
-import CommandLineIO
+import TextColumns
 import TraceFiles
 
 /// The verdicts on the recorded tests of a lab: one paragraph for each test, also if it has run several times.

@@ -82,13 +82,13 @@ struct PhoneSeat: Sendable {
     }
 
     /// Returns the turn with this number; `nil` if nothing is new, unless `isDue`.
-    mutating func turn(_ number: Int, isDue: Bool, at now: ContinuousClock.Instant) throws(SeatError) -> Turn? {
+    mutating func turn(_ number: Int, isDue: Bool, at now: ContinuousClock.Instant) throws(SeatError) -> PhoneTurn? {
         // A crash has ended the turn while the phone waited, or a later request of the phone has.
         guard ticket == number else { throw .outdated }
         let inputs = isPaused ? [] : Array(inbox.prefix(PhoneSeat.inputsMax))
         guard isDue || needsState || !inputs.isEmpty else { return nil }
         (handedCount, lastSeen) = (inputs.count, now)
         let status = !isRunning ? "down" : isPaused ? "paused" : "running"
-        return Turn(ticket: number, status: status, state: needsState ? state : nil, inputs: inputs)
+        return PhoneTurn(ticket: number, status: status, state: needsState ? state : nil, inputs: inputs)
     }
 }

@@ -92,7 +92,7 @@ package final class PhoneSeats: Sendable {
     }
 
     /// Ends a phone's turn, and waits for its next one; `nil` if the phone leaves.
-    package func turn(after result: TurnResult, of browser: String) async throws -> Turn? {
+    package func turn(after result: TurnResult, of browser: String) async throws -> PhoneTurn? {
         // A phone can't guess the number, so it can't end a turn before it has got it.
         let ticket = Int.random(in: 1..<1 << 50)
         try state.withLock { state in

@@ -1,4 +1,5 @@
 import ClusterControl
+import CommandLineIO
 import Dispatch
 import Essentials
 import OutsideView
@@ -7,7 +8,6 @@ import RaftAudit
 import RaftCore
 import RaftEvents
 import Script
-import CommandLineIO
 import Synchronization
 
 /// Reads events from a file, one JSON object a line.

@@ -11,7 +11,7 @@ package struct RaftTUI: ParsableCommand {
         discussion: "Without a subcommand, the dashboard opens. raft-tui open --help lists its options.",
         version: "raft-tui 0.8.0",
         groupedSubcommands: [
-            CommandGroup(name: "General", subcommands: [Open.self, Run.self, Rules.self, ShowHelp.self]),
+            CommandGroup(name: "General", subcommands: [Open.self, RunScript.self, Rules.self, ShowHelp.self]),
             CommandGroup(name: "Testers'", subcommands: [Simulate.self, Explore.self, Soak.self, Bench.self]),
             CommandGroup(name: "etcd users'", subcommands: [Etcd.self, Why.self]),
             CommandGroup(

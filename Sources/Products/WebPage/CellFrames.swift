@@ -1,5 +1,5 @@
-import Canvas
 import BrowserDrawing
+import Canvas
 
 /// Encodes the terminal's cells for the browser: the rows that have changed.
 struct CellFrames {

@@ -1,12 +1,12 @@
+import BrowserDrawing
 import Canvas
 import ClusterControl
 import Dashboard
+import DashboardState
 import Homework
 import Lessons
-import DashboardState
 import RaftEvents
 import Script
-import BrowserDrawing
 
 extension Screen {
     /// Everything around the scene or the cells, in parts that `controls.js` shows.

@@ -1,10 +1,10 @@
+import BrowserDrawing
 import Dashboard
+import DashboardState
+import Drawing
 import EffectRunner
 import Homework
-import DashboardState
 import PageLinks
-import Drawing
-import BrowserDrawing
 
 /// Encodes the screen for the browser: the scene or the terminal's cells, the buttons, and what a screen reader
 /// announces. A frame has only what has changed.
@@ -84,7 +84,7 @@ struct Frames {
             "task": JSON(taskAt: screen.moment), "item": screen.moment.courseItem.map { JSON($0) },
             "archive": bench?.draft.archive.map { JSON($0) }, "isOpen": JSON(screen.isAnythingOpen),
             "wantsLink": JSON(wantsLink), "isInPane": JSON(screen.moment.isInPane),
-            "isLesson": JSON(screen.presentation != nil), "link": link.map { JSON($0.description) },
+            "isLesson": JSON(screen.activeLesson != nil), "link": link.map { JSON($0.description) },
             "typed": screen.typedLine.map { JSON(fields: ["purpose": JSON($0.purpose), "text": JSON($0.text)]) },
             "events": JSON(strings: events.map { $0.text }), "now": screen.spokenHeadline.map { JSON($0) },
             "notice": JSON(screen.moment.run.notice.text),

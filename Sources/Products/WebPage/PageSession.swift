@@ -1,10 +1,10 @@
 import Canvas
 import ClusterControl
-import EffectRunner
 import Dashboard
+import DashboardState
+import EffectRunner
 import Homework
 import Lessons
-import DashboardState
 import PageLinks
 import Platform
 import RaftAudit
@@ -22,8 +22,8 @@ final class PageSession: EffectRunner {
     var date = ""
     /// The open task's earlier scripts, as the browser has kept them.
     var archive: String?
-    var stage: Stage
-    var workbench: Workbench? { stage.workbench }
+    var clusterManager: ClusterManager
+    var taskDriver: TaskDriver? { clusterManager.taskDriver }
     /// The link that the session was opened with, and its script.
     private let origin: (link: PageLink, script: Script?)
 
@@ -43,8 +43,8 @@ final class PageSession: EffectRunner {
         let linked = script.flatMap { $0.isSavedSession && $0.isSilent && !$0.isOnlyTask ? $0 : nil }
         let saved = play.flatMap { try? Script(parsing: $0, nodes: Script.defaultNodes) } ?? linked
         let cluster = PageSession.cluster(nodes: (saved ?? script)?.nodes, seed: link.seed, isLesson: saved != nil)
-        stage = Stage(cluster)
-        let setup = Setup(size: size, speed: ClockSpeed(rate: Performance.defaultPace, isAutomatic: true))
+        clusterManager = ClusterManager(cluster)
+        let setup = Setup(size: size, speed: ClockSpeed(rate: PlayerPacing.defaultPace, isAutomatic: true))
         model = Model(setup, ClusterTraits(of: cluster), electsInRealTime: true)
         model.setup.display.mouse = .on
         model.setup.display.hasButtons = true
@@ -54,11 +54,11 @@ final class PageSession: EffectRunner {
             if case .lesson(let name) = link.content { step = Bookmark(lesson: name, number: link.step) }
             // Given logs that the user has worked with are the saved cluster itself.
             if saved.boots == script?.boots, script?.isSilent == true { step = nil }
-            update(.presenting(saved, Start(.restoring(saved, then: step, remark: nil))))
+            update(.presenting(saved, ActivityStart(.restoring(saved, then: step, remark: nil))))
             return
         }
         switch link.content {
-        case .lesson(let name): try begin(Subject(named: name), at: link.step)
+        case .lesson(let name): try begin(ActivitySubject(named: name), at: link.step)
         case .script where script?.isOnlyTask == false: try begin(.lesson(PageSession.linkedName), at: link.step)
         case .cluster: cluster.start()
         case .task(let name): if let script { try begin(.task(script, name: name)) }
@@ -66,12 +66,12 @@ final class PageSession: EffectRunner {
         }
     }
 
-    private func begin(_ subject: Subject, at step: Int = 1) throws(CommandError) {
-        try apply(model.effect(for: .start(Start(subject, step: step))))
+    private func begin(_ subject: ActivitySubject, at step: Int = 1) throws(CommandError) {
+        try apply(model.effect(for: .start(ActivityStart(subject, step: step))))
     }
 
     /// The task on the screen, or the one that a story has interrupted.
-    private var mainWorkbench: Workbench? { stage.occupant(of: model.moment.mainRun).workbench }
+    private var mainWorkbench: TaskDriver? { clusterManager.occupant(of: model.moment.mainRun).taskDriver }
 
     /// The user's own cluster as a script; `nil` if there is none.
     var ownPlay: String? {
@@ -80,7 +80,9 @@ final class PageSession: EffectRunner {
     }
 
     /// True while the user waits for a moment, so that time should pass as fast as the device allows.
-    var isRushing: Bool { model.run.presentation?.isPreparing == true || stage.presenter?.isSkipping == true }
+    var isRushing: Bool {
+        model.run.activeLesson?.isPreparing == true || clusterManager.lessonDriver?.isSkipping == true
+    }
 
     /// Carries out the line of a button.
     func order(_ line: String) {
@@ -102,20 +104,20 @@ final class PageSession: EffectRunner {
     /// The link that opens what is on the screen: a lesson at its step, or else the task, the script or a cluster.
     var link: PageLink? {
         var content = origin.link.content
-        if let workbench = mainWorkbench {
-            let isLinked = workbench.assignment.task == origin.script
-            return try? isLinked ? PageLink(content, origin.link.variant) : PageLink(.task(workbench.assignment.name))
+        if let taskDriver = mainWorkbench {
+            let isLinked = taskDriver.assignment.task == origin.script
+            return try? isLinked ? PageLink(content, origin.link.variant) : PageLink(.task(taskDriver.assignment.name))
         }
         if case .script = content, origin.script?.isOnlyTask == false {} else { content = .cluster }
         guard model.run.activity.acceptsInput else { return origin.link }
-        let presentation = model.moment.mainRun.presentation
-        if let name = presentation?.subject.name, name != PageSession.linkedName { content = .lesson(name) }
-        return try? PageLink(content, step: presentation?.namedStep ?? 1, seed: origin.link.seed)
+        let activeLesson = model.moment.mainRun.activeLesson
+        if let name = activeLesson?.subject.name, name != PageSession.linkedName { content = .lesson(name) }
+        return try? PageLink(content, step: activeLesson?.namedStep ?? 1, seed: origin.link.seed)
     }
 
     /// Returns the commands so far as a script.
     func script(named name: String, isPinned: Bool = false) -> String {
-        workbench?.draft.text ?? model.run.savedScript(for: name, savedAt: date, isPinned: isPinned)
+        taskDriver?.draft.text ?? model.run.savedScript(for: name, savedAt: date, isPinned: isPinned)
     }
 
     /// Carries out what is due. Returns the nanoseconds until more is due; `nil` if only the user can change anything.
@@ -126,14 +128,15 @@ final class PageSession: EffectRunner {
         advanceLesson()
         advanceTask(to: RealTime.now, at: model.speed.rate, slowdown: model.slowdown)
         if model.keepPace(at: RealTime.now) { frames.noteChange() }
-        stage.slowdown = model.slowdown
+        clusterManager.slowdown = model.slowdown
         let subtitle = model.paceDeadline.map { max(0, $0 - RealTime.now) }
-        return [keys, subtitle, stage.delay(at: model.present.rate, pace: model.speed.rate)].compactMap { $0 }.min()
+        return [keys, subtitle, clusterManager.delay(at: model.present.rate, pace: model.speed.rate)].compactMap { $0 }
+            .min()
     }
 
     /// Moves the cards that change their seats. In a scene, the browser does that.
     func animate() {
-        guard model.moment.needsCells || model.run.glide.way != nil else { return }
+        guard model.moment.needsCells || model.run.cardMovement.way != nil else { return }
         let wasMoving = model.moment.isMoving
         model.animate(at: RealTime.now)
         // The last frame of a glide has the cards at their seats.
@@ -143,10 +146,10 @@ final class PageSession: EffectRunner {
     // MARK: - EffectRunner
 
     var auditedState: AuditedState { model.auditedState }
-    var timeline: Timeline? { model.run.chronicle.timeline }
+    var timeline: Timeline? { model.run.derived.timeline }
     var hasSlowMotion: Bool { true }
 
-    func readEvents() { if let cluster = stage.cluster { update(.events(takeEvents(), now: cluster.now)) } }
+    func readEvents() { if let cluster = clusterManager.cluster { update(.events(takeEvents(), now: cluster.now)) } }
 
     func settle() { readEvents() }
 
@@ -169,7 +172,7 @@ final class PageSession: EffectRunner {
     func adoptCluster(isBesideOwn: Bool) {}
 
     /// The page keeps a task's script itself, and sends it when the task has opened.
-    func keptScript(ofTask name: String) -> String? { name == workbench?.archiveName ? archive : nil }
+    func keptScript(ofTask name: String) -> String? { name == taskDriver?.archiveName ? archive : nil }
     func keep(_ script: String, ofTask name: String) -> Bool { true }
 
     func carryOut(_ effect: SessionEffect) throws(CommandError) {
@@ -179,7 +182,7 @@ final class PageSession: EffectRunner {
         case .quit: update(.done("close the tab to quit; r r starts the cluster again"))
         case .save(let name):
             download(script(named: name, isPinned: true), as: name)
-            if workbench == nil, let warning = model.run.chronicle.transcript.incompleteness {
+            if taskDriver == nil, let warning = model.run.derived.transcript.incompleteness {
                 update(.refused(CommandError("\(name) is offered as a download, \(warning)")))
             }
         case .screen(.copy(let text)): frames.copied = text

@@ -1,10 +1,11 @@
+import BrowserDrawing
 import Canvas
-import TextColumns
 import ClusterControl
 import Dashboard
+import DashboardState
+import Drawing
 import EffectRunner
 import Homework
-import DashboardState
 import PageLinks
 import Platform
 import RaftCore
@@ -12,8 +13,7 @@ import RaftEvents
 import RaftSimulator
 import Script
 import ScriptPlayer
-import Drawing
-import BrowserDrawing
+import TextColumns
 
 /// Answers the browser's requests. A request is a line with a name and numbers, and then any text.
 struct Requests {

@@ -13,7 +13,7 @@ package final class Audience: Sendable {
     }
 
     /// Returns the JSON of each part of the scene. It is called only for the scenes that are sent.
-    package typealias Stage = @Sendable () -> [String: String]
+    package typealias SceneSource = @Sendable () -> [String: String]
 
     /// An event for a page that replaces the one before: the question, the permissions, the caption, or a heartbeat.
     private enum Event: CaseIterable {
@@ -27,7 +27,7 @@ package final class Audience: Sendable {
 
     /// An open page, and what it hasn't received yet.
     private struct Reader {
-        var seat: Room.Seat
+        var seat: AudienceState.Seat
         var view: View
         /// The IP address of the browser.
         var address: String
@@ -38,19 +38,19 @@ package final class Audience: Sendable {
     }
 
     private struct State {
-        var room = Room()
+        var room = AudienceState()
         var caption = ""
-        var lectern = Lectern()
+        var lectern = LecturerPhone()
 
         /// The browsers that show the page, without the lecturer's.
-        var students: Set<Room.Seat> { Set(readers.values.map(\.seat).filter { $0 != lectern.seat }) }
+        var students: Set<AudienceState.Seat> { Set(readers.values.map(\.seat).filter { $0 != lectern.seat }) }
 
         /// The browsers that are nodes, as the pages know them.
-        var holders: [Room.Seat?] = []
+        var holders: [AudienceState.Seat?] = []
         /// The IP addresses from which pages were opened; at most ``readersMax``.
         var addresses: Set<String> = []
         /// The latest screens that weren't compared with the sent ones yet.
-        var drawn: (screen: Canvas, stage: Stage)?
+        var drawn: (screen: Canvas, stage: SceneSource)?
         /// Signals that ``drawn`` has new screens.
         var hasDrawn: AsyncStream<Void>.Continuation?
         var screen = ScreenFeed()
@@ -59,15 +59,15 @@ package final class Audience: Sendable {
         var lastReader = 0
         var calls: [AudienceCall] = []
         /// The calls that wait for the cluster, each with its seat (the browser that made it).
-        var waiting: [Int: (seat: Room.Seat, continuation: CheckedContinuation<String, Never>)] = [:]
+        var waiting: [Int: (seat: AudienceState.Seat, continuation: CheckedContinuation<String, Never>)] = [:]
         /// The time of each seat's last call.
-        var lastCalls: [Room.Seat: ContinuousClock.Instant] = [:]
+        var lastCalls: [AudienceState.Seat: ContinuousClock.Instant] = [:]
         var lastCall = 0
 
         func wakeAll() { for reader in readers.values { reader.wake.yield() } }
 
         /// Marks events as unsent, for the pages in one browser or for all pages.
-        mutating func renew(_ events: Event..., for seat: Room.Seat? = nil) {
+        mutating func renew(_ events: Event..., for seat: AudienceState.Seat? = nil) {
             for id in readers.keys where seat == nil || readers[id]?.seat == seat {
                 readers[id]?.unsent.formUnion(events)
                 readers[id]?.wake.yield()
@@ -75,8 +75,8 @@ package final class Audience: Sendable {
         }
 
         /// Throws unless the browser has an open page, because cookies can be forged.
-        func checkSeat(_ seat: Room.Seat) throws(Refusal) {
-            guard readers.values.contains(where: { $0.seat == seat }) else { throw Refusal("Reload the page.") }
+        func checkSeat(_ seat: AudienceState.Seat) throws(AudienceRefusal) {
+            guard readers.values.contains(where: { $0.seat == seat }) else { throw AudienceRefusal("Reload the page.") }
         }
     }
 
@@ -106,7 +106,7 @@ package final class Audience: Sendable {
 
     /// The question with its votes, the audience's permissions, and the number of browsers that show the page or have
     /// voted on the question.
-    package var room: (room: Room, present: Int) {
+    package var room: (room: AudienceState, present: Int) {
         state.withLock { state in
             let voters = state.room.poll.map { Set($0.votes.keys) } ?? []
             return (state.room, voters.union(state.students).count)
@@ -117,7 +117,7 @@ package final class Audience: Sendable {
     package var hasReaders: Bool { state.withLock { !$0.readers.isEmpty } }
 
     /// Changes the state of the audience's web page, and sends it to all browsers that have the page open.
-    package func update(_ change: (inout Room) -> Void) {
+    package func update(_ change: (inout AudienceState) -> Void) {
         state.withLock { state in
             change(&state.room)
             state.renew(.poll, .play)
@@ -154,7 +154,7 @@ package final class Audience: Sendable {
     }
 
     /// Sets the view for the lecturer's phone.
-    package func show(_ view: LecternView) {
+    package func show(_ view: LecturerPhoneView) {
         state.withLock { state in
             guard view != state.lectern.view else { return }
             state.lectern.view = view
@@ -166,7 +166,7 @@ package final class Audience: Sendable {
     package func takePresses() -> [Bool] { state.withLock { $0.lectern.takePresses() } }
 
     /// Sets the lecturer's screen, and the scene for phones. Both are sent with the next frame.
-    package func show(screen: Canvas, stage: @escaping Stage, caption: String) {
+    package func show(screen: Canvas, stage: @escaping SceneSource, caption: String) {
         state.withLock { state in
             state.drawn = (screen, stage)
             state.hasDrawn?.yield()
@@ -215,7 +215,7 @@ package final class Audience: Sendable {
 
     /// Registers a page. Returns its number, and a stream that signals new events for it; `nil` if too many pages are
     /// open.
-    func open(seat: Room.Seat, view: View, from address: String) -> (id: Int, signals: AsyncStream<Void>)? {
+    func open(seat: AudienceState.Seat, view: View, from address: String) -> (id: Int, signals: AsyncStream<Void>)? {
         let (signals, wake) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
         let id = state.withLock { state -> Int? in
             let neighbours = state.readers.values.count { $0.address == address }
@@ -278,7 +278,7 @@ package final class Audience: Sendable {
     }
 
     /// Counts a vote, and sends it to all pages in the same browser.
-    func vote(_ form: VoteForm, from seat: Room.Seat) throws {
+    func vote(_ form: VoteForm, from seat: AudienceState.Seat) throws {
         try state.withLock { state in
             try state.checkSeat(seat)
             try state.room.vote(form.choice, for: form.id, round: form.round, from: seat)
@@ -288,7 +288,7 @@ package final class Audience: Sendable {
     }
 
     /// Makes a browser a node, if a seat is free.
-    func takeSeat(by browser: Room.Seat) throws {
+    func takeSeat(by browser: AudienceState.Seat) throws {
         try state.withLock { try $0.checkSeat(browser) }
         try seats.take(by: browser)
         followSeats()
@@ -296,7 +296,7 @@ package final class Audience: Sendable {
     }
 
     /// Turns a page for the lecturer's phone. Without a direction, returns the browser's code.
-    func useLectern(isForward: Bool?, from seat: Room.Seat) throws -> String? {
+    func useLectern(isForward: Bool?, from seat: AudienceState.Seat) throws -> String? {
         defer { onChange() }
         return try state.withLock { state in
             try state.checkSeat(seat)
@@ -310,16 +310,20 @@ package final class Audience: Sendable {
 
     /// Forwards a call to the lecturer's program, and waits for the result. After ``replyTimeout``, returns a sentence
     /// about the delay instead.
-    func call(_ form: AudienceCall.Form, from seat: Room.Seat) async throws -> String {
+    func call(_ form: AudienceCall.Form, from seat: AudienceState.Seat) async throws -> String {
         let id = try state.withLock { state in
             try state.checkSeat(seat)
             try state.room.check(form)
             let now = ContinuousClock.now
-            if let last = state.lastCalls[seat], now - last < Audience.callPause { throw Refusal("One call a second.") }
-            guard !state.waiting.values.contains(where: { $0.seat == seat }) else {
-                throw Refusal("One call at a time.")
+            if let last = state.lastCalls[seat], now - last < Audience.callPause {
+                throw AudienceRefusal("One call a second.")
             }
-            guard state.waiting.count < Audience.callsMax else { throw Refusal("The cluster has too much to do.") }
+            guard !state.waiting.values.contains(where: { $0.seat == seat }) else {
+                throw AudienceRefusal("One call at a time.")
+            }
+            guard state.waiting.count < Audience.callsMax else {
+                throw AudienceRefusal("The cluster has too much to do.")
+            }
             if state.lastCalls.count > Audience.readersMax { state.lastCalls = [:] }
             state.lastCalls[seat] = now
             state.lastCall += 1
@@ -351,7 +355,7 @@ package struct AudienceCall: Sendable {
     }
 
     package let id: Int
-    let seat: Room.Seat
+    let seat: AudienceState.Seat
     let form: Form
 
     package var key: String { form.key }
@@ -392,7 +396,7 @@ private struct PollForm: Encodable {
     var votes: [Int]?
     var asker: Int?
 
-    init(_ room: Room, _ seat: Room.Seat) {
+    init(_ room: AudienceState, _ seat: AudienceState.Seat) {
         guard let poll = room.poll else { return }
         (id, round, question, choices, isOpen) = (poll.id, poll.round, poll.question, poll.choices, poll.isOpen)
         endsIn = poll.end.map { max(0, Int((ContinuousClock.now.duration(to: $0) / .seconds(1)).rounded(.up))) }

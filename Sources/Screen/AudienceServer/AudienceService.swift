@@ -96,7 +96,7 @@ private struct PageResponder: Responder {
                 return own.response(acceptsGzip: request.header("Accept-Encoding")?.contains("gzip") == true)
             default: throw HTTPError(.notFound, "There is only one page here: use the address on the lecturer's screen")
             }
-        } catch let refused as Refusal {
+        } catch let refused as AudienceRefusal {
             return HTTPError(.conflict, refused.reason).response
         } catch let error as SeatError {
             return HTTPError(.conflict, error.rawValue).response
@@ -185,16 +185,18 @@ private struct PageResponder: Responder {
         do { try guards.hosts.checkOrigin(of: request) } catch {
             throw HTTPError(.forbidden, "This works only at the address on the lecturer's screen. Open that one.")
         }
-        guard let seat = cookie(of: request) else { throw Refusal("Reload the page, and allow its cookie.") }
+        guard let seat = cookie(of: request) else { throw AudienceRefusal("Reload the page, and allow its cookie.") }
         return seat
     }
 
     private func body<Form: Decodable>(of request: WebRequest, bytesMax: Int = 1_000) throws -> Form {
-        guard let bytes = request.body, bytes.readableBytes <= bytesMax else { throw Refusal("This is too long.") }
+        guard let bytes = request.body, bytes.readableBytes <= bytesMax else {
+            throw AudienceRefusal("This is too long.")
+        }
         do {
             return try JSONDecoder().decode(Form.self, from: Data(bytes.readableBytesView))
         } catch is DecodingError {
-            throw Refusal("The page sent something else than expected. Reload it.")
+            throw AudienceRefusal("The page sent something else than expected. Reload it.")
         }
     }
 }

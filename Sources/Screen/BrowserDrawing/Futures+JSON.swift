@@ -1,5 +1,5 @@
-import Futures
 import DashboardState
+import Futures
 import RaftCore
 
 extension JSON {

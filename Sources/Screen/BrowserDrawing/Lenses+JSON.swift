@@ -1,6 +1,6 @@
 import Drawing
-import ScreenContent
 import RaftCore
+import ScreenContent
 
 // The time diagram, a node's own view, and the checks of a decision.
 

@@ -1,8 +1,8 @@
 import Canvas
-import TextColumns
 import Drawing
-import ScreenContent
 import RaftCore
+import ScreenContent
+import TextColumns
 
 // The logs, the waiting calls and the history.
 

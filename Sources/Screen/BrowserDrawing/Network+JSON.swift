@@ -1,5 +1,5 @@
-import ScreenContent
 import RaftCore
+import ScreenContent
 
 // The nodes, their links and the walls; and what moves between them.
 

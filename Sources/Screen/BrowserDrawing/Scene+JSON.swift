@@ -1,8 +1,8 @@
 import Canvas
 import Dashboard
 import Drawing
-import ScreenContent
 import RaftCore
+import ScreenContent
 
 extension Scene {
     /// The scene as JSON, in parts that `scene.js` paints. A part that the scene lacks is `null`.

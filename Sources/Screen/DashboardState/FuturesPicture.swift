@@ -1,7 +1,7 @@
 import Futures
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 
 /// The contents of the view of the futures, for a terminal and for a browser.
 package struct FuturesPicture: Sendable {
@@ -33,11 +33,11 @@ package struct FuturesPicture: Sendable {
     package private(set) var answer: String
 
     package init(_ moment: Moment) throws(BoardError) {
-        let impossible = moment.presentation?.typed.flatMap { $0.given.brokenRule == nil ? nil : $0 }
+        let impossible = moment.activeLesson?.typed.flatMap { $0.given.brokenRule == nil ? nil : $0 }
         let outlook = impossible == nil ? try moment.outlook() : nil
         let board = outlook?.board ?? impossible?.given ?? Board([])
         self.board = board
-        let given = moment.presentation?.typed?.given
+        let given = moment.activeLesson?.typed?.given
         leaderOptions = given?.leader.map { "leader=\($0 + 1)" + (given?.leaderTerm.map { " term=\($0)" } ?? "") }
         rows = board.rows.enumerated().map { node, disk in
             let entries = disk.log.indices.map { board.entry(at: $0, of: disk.log) }

@@ -1,15 +1,15 @@
-import ScreenContent
 import RaftCore
+import ScreenContent
 
 // The history at the moment on the screen.
 extension Moment {
     /// True while the headline and the history would give away the answer to a question, or a typed board's setup.
-    package var hidesWords: Bool { keepsSecrets || presentation?.isBeforeQuestion == true }
+    package var hidesWords: Bool { keepsSecrets || activeLesson?.isBeforeQuestion == true }
 
     /// True while the history has no lines. They stay hidden at a question's answer, unless the user asks for them:
     /// nothing has happened since the question, so its old lines would look like the answer's events.
     package var hidesHistory: Bool {
-        hidesWords || (presentation?.restsAtQuestion == true && run.viewport.focus != .history)
+        hidesWords || (activeLesson?.restsAtQuestion == true && run.viewport.focus != .history)
     }
 
     /// The lines that the screen shows beside the picture. The automatic pace may still hold back the newest ones.
@@ -17,7 +17,7 @@ extension Moment {
 
     /// The last answer that a client has got, in a lesson whose newest line is another. Its steps often speak of it.
     package var answerOfLesson: String? {
-        guard isStaged, presentation?.promises == nil else { return nil }
+        guard isStaged, activeLesson?.acknowledgedWrites == nil else { return nil }
         if case .answered? = history.lines.last?.news { return nil }
         return headline.latestAnswer
     }
@@ -41,14 +41,15 @@ extension Moment {
         let lines = hidesHistory ? [] : visible(history.lines)
         // A lesson's later lines would answer its questions.
         let showsLater = run.isStoppedInPast && !isStaged && !lines.isEmpty
-        let later = showsLater ? visible(run.chronicle.narrator.history.lines).filter { $0.index > run.shownIndex } : []
+        let later =
+            showsLater ? visible(run.derived.historyBuilder.history.lines).filter { $0.index > run.shownIndex } : []
         return ShownHistory(lines, later: later, names: run.spokenNames, staleReads: run.staleReads.map { $0.call })
     }
 
     /// Removes the lines from the setup of a typed board or a resumed cluster, and those on a lesson's staging. In a
     /// lesson, it also removes the lines on whether a write survived, because the lesson may ask that question.
     private func visible(_ lines: [History.Line]) -> [History.Line] {
-        let (first, isStaged) = (max(run.prologueEnd, run.chronicle.resumeEnd), isStaged)
+        let (first, isStaged) = (max(run.prologueEnd, run.derived.resumeEnd), isStaged)
         guard first > 0 || isStaged || run.scriptedEnd > 0 else { return lines }
         return lines.filter { line in
             line.index >= first && !isStaging(line) && !(isStaged && line.news.isFate)

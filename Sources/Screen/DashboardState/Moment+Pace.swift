@@ -1,22 +1,22 @@
 import Canvas
 import ClusterControl
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 import ScriptPlayer
 
 // The automatic pace on this screen: when it applies, and how it is shown.
 
 extension Moment {
     /// True until a lesson's last step. A lesson has slow motion at any speed.
-    package var isInLesson: Bool { presentation.map { !$0.isSilent && !$0.phase.hasEnded } ?? false }
+    package var isInLesson: Bool { activeLesson.map { !$0.isSilent && !$0.phase.hasEnded } ?? false }
 
     /// True while a lesson gives the commands, and has its own words for them.
-    package var isStaged: Bool { presentation.map { !$0.isSilent && $0.interference < .changed } ?? false }
+    package var isStaged: Bool { activeLesson.map { !$0.isSilent && $0.interference < .changed } ?? false }
 
     package var paceControl: Pace.Control {
         guard paceRefusal == nil, !run.awaitsFirstLeader else { return .none }
-        if let presentation, !presentation.phase.hasEnded, !presentation.allowsSlowMotion { return .none }
+        if let activeLesson, !activeLesson.phase.hasEnded, !activeLesson.allowsSlowMotion { return .none }
         return min(control(at: speed), isPast ? .slows : .waits)
     }
 
@@ -25,10 +25,10 @@ extension Moment {
 
     private func control(at speed: ClockSpeed) -> Pace.Control {
         guard isInLesson || speed.hasSlowMotion else { return .none }
-        let hasOwnText = presentation?.isSilent == false
+        let hasOwnText = activeLesson?.isSilent == false
         let isPictureCovered = lens != nil || needsCells
         let isHistoryRead = display.hasSentence && !hasOwnText && !isPictureCovered
-        return isHistoryRead && speed.rate <= Performance.defaultPace ? .waits : .slows
+        return isHistoryRead && speed.rate <= PlayerPacing.defaultPace ? .waits : .slows
     }
 
     /// Why this cluster has no automatic pace; `nil` if it can have one.
@@ -40,10 +40,10 @@ extension Moment {
     /// Chooses the messages that have words, and the columns that the logs keep.
     func addFocus(to context: inout Picture.Context) {
         // A board with a leader opens as if a step had sent its requests.
-        let isUntouchedBoard = run.prologueEnd > 0 && presentation.map { $0.interference == .none } == true
+        let isUntouchedBoard = run.prologueEnd > 0 && activeLesson.map { $0.interference == .none } == true
         let hasStepped = run.shownRecent.isStepping || isUntouchedBoard
         context.isStepping = run.past.map { $0.isAtEvent } ?? (isFrozen && hasStepped && !isStaged)
-        let isAtRestingStep = isStaged && presentation?.isWorking != true && !run.isPlaying
+        let isAtRestingStep = isStaged && activeLesson?.isWorking != true && !run.isPlaying
         if !isAtRestingStep { context.heldLogs = run.shownPace?.heldLogs }
         context.news = pacedHistory.freshNews(in: clusterState, at: run.now)
         // A user who freezes the clock without news wants to inspect the messages. A lesson has its own sentence, and
@@ -67,7 +67,7 @@ extension Moment {
             let source = activity.isTrace ? "REPLAY" : run.isWhatIf ? "SPEED" : "LIVE"
             return "\(source) \(RateText.text(of: baseRate))×"
         }
-        let isUsual = isInLesson || speed.rate == Performance.defaultPace
+        let isUsual = isInLesson || speed.rate == PlayerPacing.defaultPace
         let usual = isShort ? "slow" : "slow motion"
         let pace = isUsual || isShort ? usual : "at most \(RateText.text(of: baseRate))×"
         return activity.isTrace ? "REPLAY \(pace)" : pace
@@ -76,7 +76,7 @@ extension Moment {
     /// Whether the screen changes by itself as time passes: a timer drains, a message is on its way, a card glides, or the chart
     /// grows.
     package var isMoving: Bool {
-        if run.glide.way != nil { return true }
+        if run.cardMovement.way != nil { return true }
         guard !run.isStill else { return false }
         if run.isPlaying || run.viewport.showsClients { return true }
         if !clusterState.shows(.timers) { return showsSilence || !clusterState.inFlight.isEmpty }
@@ -86,7 +86,7 @@ extension Moment {
 
     /// Whether only the election timers move, between two heartbeats of a cluster without a partition or slow motion.
     package var isCalm: Bool {
-        guard run.shownPace?.slowdown == 1, run.glide.way == nil else { return false }
+        guard run.shownPace?.slowdown == 1, run.cardMovement.way == nil else { return false }
         return clusterState.inFlight.isEmpty && !clusterState.leaders.isEmpty && clusterState.groups.count <= 1
     }
 

@@ -2,16 +2,16 @@ import Canvas
 import ClusterControl
 import Futures
 import KeyValue
-import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Script
 
 /// The dashboard's state at the moment on the screen, which is the present or an earlier one. Views read nothing else.
 ///
 /// It is a class only so that passing it on copies nothing. Don't store it: while it lives, the next event copies the
-/// chronicle.
+/// derived state.
 package final class Moment: Sendable {
     package let setup: Setup
     package let classroom: Classroom
@@ -50,7 +50,7 @@ package final class Moment: Sendable {
     package var size: Size { setup.size }
     package var display: DisplaySettings { setup.display }
     package var activity: Activity { run.activity }
-    package var presentation: Presentation? { run.presentation }
+    package var activeLesson: ActiveLesson? { run.activeLesson }
     package var plan: LecturePlan { classroom.plan }
     package var audience: AudienceStatus? { classroom.audience }
     package var isPast: Bool { run.past != nil }
@@ -111,7 +111,7 @@ package final class Moment: Sendable {
     package var showsPicture: Bool { lens == nil && !showsEvents }
 
     /// True while the audience is asked. The way to a typed board is no part of the lecture either.
-    var keepsSecrets: Bool { isAsking || presentation.map { $0.typed != nil && !$0.phase.hasEnded } ?? false }
+    var keepsSecrets: Bool { isAsking || activeLesson.map { $0.typed != nil && !$0.phase.hasEnded } ?? false }
 
     package var picture: Picture { Picture(clusterState, run.shownRecent, context) }
     package var headline: Headline { Headline(clusterState, run.shownRecent, context) }
@@ -132,22 +132,22 @@ package final class Moment: Sendable {
         context.chosenEntry = run.viewport.chosenEntry
         context.keepsVotes = activity.isScript || activity.isTask
         context.keepsSecrets = keepsSecrets
-        context.hidesComparisons = presentation?.isTest == true
-        context.hidesHolds = run.isUnderScript && presentation?.isAboutHolds == false
-        context.ownNode = presentation?.ownNode
+        context.hidesComparisons = activeLesson?.isTest == true
+        context.hidesHolds = run.isUnderScript && activeLesson?.isAboutHolds == false
+        context.ownNode = activeLesson?.ownNode
         context.findings = run.shownAudit.findings.filter(isShown)
         context.staleReads = run.staleReads.map { $0.call }
-        context.removalsSince = isStaged ? presentation?.indexOfChanges : nil
+        context.removalsSince = isStaged ? activeLesson?.indexOfChanges : nil
         context.firstIndex = run.prologueEnd
         context.plannedSide = plannedSide
         context.boardStart = run.boardStart
-        context.boardOpening = run.prologueEnd > 0 ? run.chronicle.firstMoment : nil
+        context.boardOpening = run.prologueEnd > 0 ? run.derived.firstMoment : nil
         context.names = run.names
         context.electionInput = isPast ? nil : electionInput
         if run.shownRecent.demand.hasTraffic(at: run.now) {
-            let measured = run.chronicle.service.lastSecond(before: run.now).answered
+            let measured = run.derived.service.lastSecond(before: run.now).answered
             context.callsPerSecond = clusterState.load.map { min($0.rate, max(measured, 4 * $0.clients)) } ?? measured
-            let showsEntries = isInLesson && presentation?.showsClients == false
+            let showsEntries = isInLesson && activeLesson?.showsClients == false
             context.isFast = !showsEntries && Double(clusterState.load?.rate ?? 10) * clusterState.rate >= 2
         }
         addFocus(to: &context)
@@ -161,7 +161,7 @@ package final class Moment: Sendable {
     }
 
     package var timeDiagram: TimeDiagram? {
-        var diagram = run.chronicle.diagramLog?.diagram(
+        var diagram = run.derived.diagramLog?.diagram(
             upTo: run.shownIndex, clusterState, now: run.now, staleReads: run.staleReads.map { $0.call })
         diagram?.names = run.names
         return diagram
@@ -170,11 +170,11 @@ package final class Moment: Sendable {
     package var viewpoint: Viewpoint? { viewpoint(of: selected) }
 
     package func viewpoint(of node: NodeID) -> Viewpoint? {
-        Viewpoint(of: node, clusterState, run.shownRecent, run.chronicle.timeline.window, now: run.now)
+        Viewpoint(of: node, clusterState, run.shownRecent, run.derived.timeline.window, now: run.now)
     }
 
     /// Returns the time between a decision and the moment on the screen.
-    package func age(of checks: Checks) -> Interval { run.now - run.chronicle.timeline[checks.indices.lowerBound].at }
+    package func age(of checks: Checks) -> Interval { run.now - run.derived.timeline[checks.indices.lowerBound].at }
 
     /// Returns the sentence for a view that has nothing to show.
     package func lack(in lens: Lens) -> String {

@@ -1,10 +1,10 @@
 import Canvas
+import DashboardState
 import Futures
 import KeyValue
-import DashboardState
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Script
 
 /// The item under the mouse pointer.
@@ -79,7 +79,7 @@ package struct BodyView: View {
         return lens == .futures ? (try? FuturesView(moment, in: frame.inside))?.target(row: row, column: column) : nil
     }
 
-    private func frame(of lens: Lens) -> Frame {
+    private func frame(of lens: Lens) -> ViewFrame {
         let title =
             switch lens {
             case .time: "Time diagram"
@@ -87,7 +87,7 @@ package struct BodyView: View {
             case .checks(let node): node.map { "Checks of \($0)" } ?? "Checks"
             case .futures: "Futures"
             }
-        var frame = Frame(moment, title: title, in: area)
+        var frame = ViewFrame(moment, title: title, in: area)
         frame.keys = keys
         if lens == .time { frame.note = "time runs →, not to scale" }
         return frame

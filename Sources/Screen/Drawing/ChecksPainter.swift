@@ -1,8 +1,8 @@
 import Basics
 import Canvas
-import TextColumns
-import ScreenContent
 import RaftCore
+import ScreenContent
+import TextColumns
 
 /// Turns a node's checks into cells, with the logs below them if there is room.
 package struct ChecksPainter {

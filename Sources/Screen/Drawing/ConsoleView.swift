@@ -1,9 +1,9 @@
 import Basics
 import Canvas
-import TextColumns
 import ClusterControl
 import DashboardState
 import RaftCore
+import TextColumns
 
 /// The console's commands and answers, between the picture and the prompt.
 package struct ConsoleView: View {

@@ -1,6 +1,6 @@
 import Canvas
-import TextColumns
 import DashboardState
+import TextColumns
 
 /// The keys of a view or of the focused pane, at the end of its frame or of the history's rule. Each is a button, too.
 struct FrameKeys {

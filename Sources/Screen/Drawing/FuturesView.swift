@@ -1,9 +1,9 @@
 import Canvas
-import TextColumns
-import Futures
 import DashboardState
+import Futures
 import RaftCore
 import RaftEvents
+import TextColumns
 
 /// The logs with the fate of each entry, each node's chance and vote, and the answer for the chosen node or entry.
 struct FuturesView: View {
@@ -90,7 +90,7 @@ struct FuturesView: View {
 
     private func draw(_ log: FuturesPicture.Row, at row: Int, on canvas: inout Canvas) {
         let (disk, isChosen) = (log.disk, log.node == picture.candidate)
-        defer { if isChosen { Frame.select(row: row, columns: area.columns, on: &canvas) } }
+        defer { if isChosen { ViewFrame.select(row: row, columns: area.columns, on: &canvas) } }
         canvas.write("\(log.node)", row: row, column: 1, style: .plain.bold)
         canvas.write(disk.name ?? "", row: row, column: 4)
         if disk.isDown {

@@ -1,6 +1,6 @@
 import Canvas
-import TextColumns
 import ScreenContent
+import TextColumns
 
 /// Draws the latest lines of the history, each after its time. They are grey, and the newest one is bold.
 /// A sign in the margin marks new leaders, faults and repairs.

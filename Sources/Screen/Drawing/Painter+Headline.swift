@@ -1,6 +1,6 @@
 import Canvas
-import TextColumns
 import ScreenContent
+import TextColumns
 
 // The headline above the picture.
 extension Painter {

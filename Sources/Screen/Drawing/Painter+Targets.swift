@@ -1,5 +1,5 @@
-import ScreenContent
 import RaftCore
+import ScreenContent
 
 // What a click or a tap reaches.
 

@@ -1,7 +1,7 @@
 import Canvas
-import TextColumns
-import ScreenContent
 import RaftCore
+import ScreenContent
+import TextColumns
 
 /// Turns a picture into cells.
 package struct Painter {
@@ -17,7 +17,7 @@ package struct Painter {
         /// True if the rows of the headline stay empty.
         package var isHeadlineBlank = false
         /// The seats that the cards are leaving, and the share of their way that they have covered.
-        package var glide: (from: [NodeID], share: Double)?
+        package var cardMovement: (from: [NodeID], share: Double)?
 
         /// The columns that the details add to the nodes' rows.
         package var details: [NodeColumn] = []

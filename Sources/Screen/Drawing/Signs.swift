@@ -1,7 +1,7 @@
 import Canvas
-import TextColumns
-import ScreenContent
 import RaftCore
+import ScreenContent
+import TextColumns
 
 extension Ink {
     /// The colour of a term. Eight terms in a row differ, and none is red.

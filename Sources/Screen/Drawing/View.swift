@@ -11,10 +11,10 @@ package protocol View {
 
 extension View {
     package var clusterState: ClusterState { moment.clusterState }
-    package var presentation: Presentation? { moment.run.presentation }
+    package var activeLesson: ActiveLesson? { moment.run.activeLesson }
     package var isScript: Bool { moment.activity.isScript }
     package var symbols: Symbols { moment.symbols }
-    package var timeline: Timeline { moment.run.chronicle.timeline }
+    package var timeline: Timeline { moment.run.derived.timeline }
     var viewport: Viewport { moment.run.viewport }
     var audit: Audit { moment.run.shownAudit }
     var now: Instant { moment.run.now }

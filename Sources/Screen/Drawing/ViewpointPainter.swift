@@ -1,7 +1,7 @@
 import Canvas
-import TextColumns
-import ScreenContent
 import RaftCore
+import ScreenContent
+import TextColumns
 
 /// Turns a node's view into cells: its tile on the left, what it has heard on the right, and its log below.
 package struct ViewpointPainter {

@@ -1,10 +1,10 @@
 import ClusterControl
 import Dashboard
+import DashboardState
 import Futures
 import Homework
 import KeyValue
 import Lessons
-import DashboardState
 import RaftEvents
 import Script
 
@@ -28,15 +28,15 @@ extension EffectRunner {
     private func bringBack(_ number: Int, in replacement: Replacement) throws(CommandError) {
         // A write among these events closes the cluster.
         readEvents()
-        guard let act = stage.take(numbered: number) else {
+        guard let entry = clusterManager.take(numbered: number) else {
             throw CommandError("the old cluster is gone after a write")
         }
-        try install(act, in: replacement, after: present.userFaults)
+        try install(entry, in: replacement, after: present.userFaults)
     }
 
     private func begin(_ branch: Branch, in replacement: Replacement) throws(CommandError) {
-        if stage.cluster?.isSettled == false { settle() }
-        guard let source = stage.cluster else { throw .foreignPast }
+        if clusterManager.cluster?.isSettled == false { settle() }
+        guard let source = clusterManager.cluster else { throw .foreignPast }
         let state = branch.state
         let nodes = try source.branch(at: branch.point, given: state)
         if branch.restores { nodes.restore(given: state) }
@@ -47,10 +47,10 @@ extension EffectRunner {
             let call = try nodes.perform(command.withClient(timeout: Client.callTimeout), given: state)
             if let call { calls.append(.called(call, by: command)) }
         }
-        let act = Stage.Act(.cluster(nodes), chaos: Chaos(inheriting: nodes, given: state))
+        let entry = ClusterManager.Entry(.cluster(nodes), chaos: Chaos(inheriting: nodes, given: state))
         // No event is read here, because it would end the console's answer to the command.
         if replacement.suspension != nil { attempt([.freeze]) }
-        try install(act, in: replacement, after: present.userFaults)
+        try install(entry, in: replacement, after: present.userFaults)
         for call in calls { update(call) }
         // The screen may have taken a while to go back, and that time must not count.
         nodes.slowDown(by: 1)
@@ -59,7 +59,7 @@ extension EffectRunner {
     private func beginFreeUse(nodes: Int?, in replacement: Replacement) throws(CommandError) {
         let chosen = replacement.keepsOptions ? present.settings : nil
         let (cluster, faults) = try open(nodes: nodes, for: replacement)
-        try install(Stage.Act(.cluster(cluster)), in: replacement, after: faults)
+        try install(ClusterManager.Entry(.cluster(cluster)), in: replacement, after: faults)
         if let chosen {
             readEvents()
             if let fresh = present.settings { attempt(chosen.commands(changing: fresh)) }
@@ -68,27 +68,29 @@ extension EffectRunner {
         cluster.start()
     }
 
-    private func begin(_ start: Start, in replacement: Replacement) throws(CommandError) {
+    private func begin(_ start: ActivityStart, in replacement: Replacement) throws(CommandError) {
         let script = try script(of: start.subject, for: replacement)
         if case .task(_, let name) = start.subject {
-            let workbench = Workbench(Assignment(script, named: name))
-            try install(Stage.Act(.task(workbench)), in: replacement, after: freeze(for: replacement))
-            return open(workbench)
+            let taskDriver = TaskDriver(Assignment(script, named: name))
+            try install(ClusterManager.Entry(.task(taskDriver)), in: replacement, after: freeze(for: replacement))
+            return open(taskDriver)
         }
         let (cluster, faults) = try open(nodes: script.nodes, for: replacement)
-        // The next presenter takes over from this one.
-        try install(Stage.Act(.cluster(cluster), presenter: stage.presenter), in: replacement, after: faults)
+        // The next lesson's driver takes over from this one.
+        try install(
+            ClusterManager.Entry(.cluster(cluster), lessonDriver: clusterManager.lessonDriver), in: replacement,
+            after: faults)
         var start = start
         start.step = min(start.step, max(1, script.slideCount))
         update(.presenting(script, start))
     }
 
-    private func script(of subject: Subject, for replacement: Replacement) throws(CommandError) -> Script {
+    private func script(of subject: ActivitySubject, for replacement: Replacement) throws(CommandError) -> Script {
         let text: String
         switch subject {
         case .lesson(let name), .answer(let name): return try script(ofLesson: name, for: replacement)
         case .task(let script, _), .savedSession(let script), .restoring(let script, _, _): return script
-        case .givenLogs(let board): text = board.script(after: stage.boardSetup.map { $0.description })
+        case .givenLogs(let board): text = board.script(after: clusterManager.boardSetup.map { $0.description })
         case .story(let story, _): text = story.text
         case .demonstration(let script): text = script
         }
@@ -106,19 +108,21 @@ extension EffectRunner {
             return (try openCluster(nodes: nodes, for: replacement), faults)
         } catch {
             guard replacement.suspension != nil else { throw error }
-            try stage.cluster?.reoccupy()
+            try clusterManager.cluster?.reoccupy()
             revert(to: faults)
             throw error
         }
     }
 
-    /// Puts the successor on the stage, and reports that.
-    private func install(_ act: Stage.Act, in replacement: Replacement, after faults: Faults) throws(CommandError) {
-        stage.replace(by: act, keepingAs: replacement.suspension?.number)
-        let effects = show(.replaced(replacement, stage.cluster.map { ClusterTraits(of: $0) }, faults: faults))
+    /// Puts the successor on the screen, and reports that.
+    private func install(_ entry: ClusterManager.Entry, in replacement: Replacement, after faults: Faults)
+        throws(CommandError)
+    {
+        clusterManager.replace(by: entry, keepingAs: replacement.suspension?.number)
+        let effects = show(.replaced(replacement, clusterManager.cluster.map { ClusterTraits(of: $0) }, faults: faults))
         adoptCluster(isBesideOwn: replacement.isBesideOwn)
         // Nodes that have vacated their place must not start again without their own disks.
-        try stage.cluster?.reoccupy()
+        try clusterManager.cluster?.reoccupy()
         for effect in effects { execute(effect) }
     }
 
@@ -136,6 +140,6 @@ extension EffectRunner {
     private func vacate() throws(CommandError) {
         let running = present.nodes.filter { $0.isRunning }.map { NodeReference.node($0.id) }
         if !running.isEmpty { attempt([.nodes(.kill, running)]) }
-        try stage.cluster?.vacate()
+        try clusterManager.cluster?.vacate()
     }
 }

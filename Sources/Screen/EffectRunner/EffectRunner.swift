@@ -1,7 +1,7 @@
 import ClusterControl
 import Dashboard
-import KeyValue
 import DashboardState
+import KeyValue
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -13,7 +13,7 @@ import ScriptPlayer
 ///
 /// It can't see the model. An effect has all that is needed to carry it out, and messages report the results.
 package protocol EffectRunner: AnyObject {
-    var stage: Stage { get set }
+    var clusterManager: ClusterManager { get set }
     /// The cluster's current state, and the audit of its events.
     var auditedState: AuditedState { get }
     /// The latest events; `nil` without a screen. Don't store it, because the next event would copy it.
@@ -30,7 +30,7 @@ package protocol EffectRunner: AnyObject {
     func script(ofLesson name: String, for replacement: Replacement) throws(CommandError) -> Script
     /// Returns a new cluster whose nodes haven't started.
     func openCluster(nodes: Int?, for replacement: Replacement) throws(CommandError) -> any RunningCluster
-    /// Connects the session to the cluster that is now on the stage: a new one, or one that has returned.
+    /// Connects the session to the cluster that is now on the screen: a new one, or one that has returned.
     func adoptCluster(isBesideOwn: Bool)
     /// Returns the script with which the student has left a built-in task; `nil` if there is none.
     func keptScript(ofTask name: String) -> String?
@@ -61,16 +61,16 @@ extension EffectRunner {
         case .perform(let command): try perform(command)
         case .stepToChange: try stepToChange()
         case .replace(let replacement): try replace(replacement)
-        case .close(let number): stage.take(numbered: number)?.occupant.cluster?.close()
+        case .close(let number): clusterManager.take(numbered: number)?.occupant.cluster?.close()
         case .play(let script, let start, let pace): play(script, from: start, at: pace)
-        case .turnPage: stage.presenter?.turnPage()
-        case .hurry: stage.presenter?.hurry()
-        case .choose(let number): stage.presenter?.choose(number)
-        case .endLesson: stage.endLesson(given: present)
-        case .restore: stage.cluster?.restore(given: present)
+        case .turnPage: clusterManager.lessonDriver?.turnPage()
+        case .hurry: clusterManager.lessonDriver?.hurry()
+        case .choose(let number): clusterManager.lessonDriver?.choose(number)
+        case .endLesson: clusterManager.endLesson(given: present)
+        case .restore: clusterManager.cluster?.restore(given: present)
         case .revert(let faults, let onlyRepairs): revert(to: faults, onlyRepairs: onlyRepairs)
         case .holdMoment(let sequence, let first): holdMoment(after: sequence, lookingFrom: first)
-        case .releaseMoment: stage.cluster?.past?.shown = nil
+        case .releaseMoment: clusterManager.cluster?.past?.shown = nil
         case .task(let order): try carryOut(order)
         case .session(let effect): try carryOut(effect)
         }
@@ -78,20 +78,20 @@ extension EffectRunner {
 
     /// Reports the changes of the cluster that have no event.
     private func reportChanges() {
-        guard let cluster = stage.cluster else { return }
+        guard let cluster = clusterManager.cluster else { return }
         // The timeline drops the moments that the cluster has dropped, so that a branch can begin at all others.
-        if let forgotten = cluster.past?.forgotten, forgotten != stage.forgotten {
-            stage.forgotten = forgotten
+        if let forgotten = cluster.past?.forgotten, forgotten != clusterManager.forgotten {
+            clusterManager.forgotten = forgotten
             update(.forgot(upTo: forgotten))
         }
-        let control = FaultControl(canUndo: cluster.canUndo, hasChaos: stage.chaos.isOn)
-        guard control != stage.faultControl else { return }
-        stage.faultControl = control
+        let control = FaultControl(canUndo: cluster.canUndo, hasChaos: clusterManager.chaos.isOn)
+        guard control != clusterManager.faultControl else { return }
+        clusterManager.faultControl = control
         update(.faultControl(control))
     }
 
     private func holdMoment(after sequence: UInt64, lookingFrom first: UInt64) {
-        guard let past = stage.cluster?.past else { return }
+        guard let past = clusterManager.cluster?.past else { return }
         past.shown = sequence
         update(.obstacle(past.obstacle(at: sequence, lookingFrom: first)))
     }
@@ -99,15 +99,15 @@ extension EffectRunner {
     // MARK: - Commands
 
     private func perform(_ command: Command) throws(CommandError) {
-        guard let cluster = stage.cluster else { return try carryOut(.move([command])) }
+        guard let cluster = clusterManager.cluster else { return try carryOut(.move([command])) }
         if case .chaos(let isOn) = command {
-            return try stage.chaos.turn(
+            return try clusterManager.chaos.turn(
                 on: isOn, cluster, given: present, isBroken: auditedState.audit.firstFinding != nil)
         }
-        if case .speed(let rate) = command, stage.presenter?.play(at: rate) == true { return }
-        let timeout = stage.presenter?.subject.callTimeout ?? Client.callTimeout
+        if case .speed(let rate) = command, clusterManager.lessonDriver?.play(at: rate) == true { return }
+        let timeout = clusterManager.lessonDriver?.subject.callTimeout ?? Client.callTimeout
         if let call = try cluster.perform(
-            command.withClient(timeout: timeout, isPatient: stage.hasPatientClients), given: present)
+            command.withClient(timeout: timeout, isPatient: clusterManager.hasPatientClients), given: present)
         {
             update(.called(call, by: command))
         }
@@ -121,7 +121,7 @@ extension EffectRunner {
         for _ in 1...stepsMax {
             try perform(.step(1))
             // Nodes that wait for a lesson's script after each turn wouldn't settle.
-            guard let cluster = stage.cluster, !cluster.holdsTurns else { return }
+            guard let cluster = clusterManager.cluster, !cluster.holdsTurns else { return }
             settle()
             guard cluster.isSettled, let timeline else { return }
             let isMidTurn = cluster.nextEvent.map(timeline.isContinued) ?? false
@@ -142,40 +142,40 @@ extension EffectRunner {
 
     /// Carries out commands that fail only if their effect is there already.
     func attempt(_ commands: [Command]) {
-        for command in commands { _ = try? stage.cluster?.perform(command, given: present) }
+        for command in commands { _ = try? clusterManager.cluster?.perform(command, given: present) }
     }
 
     // MARK: - Lessons
 
-    private func play(_ script: Script, from start: Start, at pace: Double?) {
+    private func play(_ script: Script, from start: ActivityStart, at pace: Double?) {
         // If the same lesson is presented again, the same nodes should win its elections.
-        let before = stage.presenter?.subject == start.subject ? stage.presenter : nil
-        var performance = Performance(
+        let before = clusterManager.lessonDriver?.subject == start.subject ? clusterManager.lessonDriver : nil
+        var pacing = PlayerPacing(
             pace: pace, slowsDown: hasSlowMotion, from: start.step, leaders: before?.leaders ?? [:])
-        performance.choices = before?.choices ?? [:]
-        performance.isHurried = start.subject.isRestoring
-        performance.callTimeout = start.subject.callTimeout
-        stage.presenter = Presenter(script, about: start.subject, performance)
+        pacing.choices = before?.choices ?? [:]
+        pacing.isHurried = start.subject.isRestoring
+        pacing.callTimeout = start.subject.callTimeout
+        clusterManager.lessonDriver = LessonDriver(script, about: start.subject, pacing)
     }
 
     /// Returns the cluster's new events, after passing them to the lesson.
     package func takeEvents() -> [Event] {
-        let events = stage.cluster?.takeEvents() ?? []
-        stage.presenter?.handle(events, after: auditedState)
-        stage.chaos.handle(events)
+        let events = clusterManager.cluster?.takeEvents() ?? []
+        clusterManager.lessonDriver?.handle(events, after: auditedState)
+        clusterManager.chaos.handle(events)
         return events
     }
 
     /// Plays the lesson as far as possible, and causes the random fault or repair that is due.
     package func advanceLesson() {
-        guard let cluster = stage.cluster else { return }
-        if stage.chaos.deadline != nil {
-            stage.chaos.advance(on: cluster, given: present, isBroken: auditedState.audit.firstFinding != nil)
+        guard let cluster = clusterManager.cluster else { return }
+        if clusterManager.chaos.deadline != nil {
+            clusterManager.chaos.advance(on: cluster, given: present, isBroken: auditedState.audit.firstFinding != nil)
             reportChanges()
         }
-        let messages = stage.presenter?.advance(on: cluster, given: auditedState) ?? []
+        let messages = clusterManager.lessonDriver?.advance(on: cluster, given: auditedState) ?? []
         for message in messages { update(message) }
         // The dashboard may have turned the page, and no event follows while the clock is frozen.
-        if !messages.isEmpty, stage.cluster === cluster { advanceLesson() }
+        if !messages.isEmpty, clusterManager.cluster === cluster { advanceLesson() }
     }
 }

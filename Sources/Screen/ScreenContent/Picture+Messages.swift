@@ -63,7 +63,7 @@ extension ClusterView {
     /// The messages in flight and those that were just lost. Equal ones on a link are shown once.
     ///
     /// - Parameter focus: The messages that have words; `nil` for all.
-    func messages(in focus: Focus?) -> [Picture.Message] {
+    func messages(in focus: HighlightedMessages?) -> [Picture.Message] {
         var byLink: [ClusterState.LinkID: [Picture.Message]] = [:]
         var chosen: [Picture.Message] = []
         // A step that sends nothing has no label. That of an earlier step would seem to belong to its sentence.
@@ -102,7 +102,9 @@ extension ClusterView {
         return chosen + byLink.values.flatMap { $0 }.sorted { ($0.rank, $0.number) < ($1.rank, $1.number) }
     }
 
-    private func message(_ flight: ClusterState.InFlight, _ progress: Picture.Progress, _ focus: Focus?, isLatest: Bool)
+    private func message(
+        _ flight: ClusterState.InFlight, _ progress: Picture.Progress, _ focus: HighlightedMessages?, isLatest: Bool
+    )
         -> Picture.Message
     {
         let message = flight.sent.message
@@ -185,7 +187,7 @@ extension ClusterView {
     }
 
     /// Returns `nil` if the loss is too long ago.
-    func progress(of loss: Traffic.Loss) -> Picture.Progress? {
+    func progress(of loss: RecentMessages.Loss) -> Picture.Progress? {
         let isExpected = loss.isRoutine || loss.reason == .unreachable
         let shownFor = isExpected ? Interval(nanoseconds: heartbeat.nanoseconds * 3 / 5) : heartbeat * 2
         guard context.now - loss.at < shownFor else { return nil }

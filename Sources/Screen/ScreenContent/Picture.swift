@@ -94,10 +94,10 @@ package struct Picture: Sendable {
             return card
         }
         sides = groups.count > 1 ? groups.map { view.side(of: $0) } : []
-        seats = Seating.seats(for: groups)
+        seats = RingOrder.seats(for: groups)
         links = view.links(within: groups)
         headline = Headline(state, recent, context)
-        messages = view.messages(in: context.isFocused ? Focus(on: context.news, headline.claims) : nil)
+        messages = view.messages(in: context.isFocused ? HighlightedMessages(on: context.news, headline.claims) : nil)
         showsMessages = state.shows(.messages)
         clients = view.clients
         heldLogs = logs.isSteady ? nil : context.heldLogs

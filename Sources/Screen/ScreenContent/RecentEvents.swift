@@ -27,13 +27,13 @@ package struct RecentEvents: Sendable {
         var refusals: [NodeID: VoteCast.Rejection] = [:]
     }
 
-    private(set) var traffic = Traffic()
+    private(set) var traffic = RecentMessages()
     private(set) var calls = RecentCalls()
     private(set) var retries = Retries()
     private(set) var failedWrites = FailedWrites()
     package private(set) var linkQuality: LinkQuality = LinkQuality()
     private(set) var ballots = Ballots()
-    package private(set) var demand: Demand = Demand()
+    package private(set) var demand: ClientDemand = ClientDemand()
 
     package private(set) var peaks: Peaks = Peaks()
     package private(set) var changedKeys: ChangedKeys = ChangedKeys()

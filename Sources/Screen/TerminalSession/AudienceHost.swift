@@ -1,19 +1,19 @@
 import AudienceServer
+import BrowserDrawing
 import Canvas
 import ClusterControl
+import CommandLineIO
 import Dashboard
+import DashboardState
+import Drawing
 import Essentials
 import HTTP
 import KeyValue
-import DashboardState
 import Phones
 import Platform
 import RaftCore
 import RaftEvents
 import Script
-import CommandLineIO
-import Drawing
-import BrowserDrawing
 
 /// The audience's web page, served while the dashboard runs. It shows the lecturer's screen, and collects votes and
 /// client calls.
@@ -138,9 +138,9 @@ final class AudienceHost {
         let scene = screen.audienceScene
         audience.show(
             screen: canvas, stage: { Dictionary(uniqueKeysWithValues: scene.parts.map { ($0.name, $0.json.text) }) },
-            caption: screen.presentation?.slide?.text ?? "")
+            caption: screen.activeLesson?.slide?.text ?? "")
         let own = PresenterView(screen.moment)
-        var view = LecternView()
+        var view = LecturerPhoneView()
         (view.heading, view.sentence, view.next) = (own.heading, own.sentence, own.next)
         (view.notes, view.choices) = (own.notes, own.choices)
         audience.show(view)

@@ -1,14 +1,14 @@
 import ClusterControl
 import Dashboard
+import DashboardState
 import Explanations
 import Futures
 import Lessons
-import DashboardState
 import NodeForHTTP
-import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Script
 import ScriptPlayer
 
@@ -115,7 +115,7 @@ package struct Plain: Sendable {
     package mutating func restart() { self = Plain(lessons: lessons) }
 
     /// Updates the progress of the script. Returns the lines to print.
-    package mutating func apply(_ progress: PresentationProgress) -> [String] {
+    package mutating func apply(_ progress: LessonProgress) -> [String] {
         var lines: [String] = []
         if progress.slides.last != slide {
             slide = progress.slides.last
@@ -218,7 +218,7 @@ package struct Plain: Sendable {
         guard isLessonOver, !command.isOfClock else { return ([], [.perform(command)]) }
         isLessonOver = false
         return (
-            [Presentation.farewell(clusterState)],
+            [ActiveLesson.farewell(clusterState)],
             [.endLesson, .restore] + (command.isDoneByRestoring ? [] : [.perform(command)])
         )
     }

@@ -1,16 +1,16 @@
 import Basics
 import ClusterControl
+import CommandLineIO
 import Dashboard
+import DashboardState
 import EffectRunner
 import KeyValue
-import DashboardState
 import Platform
 import RaftAudit
 import RaftCore
 import RaftEvents
 import Script
 import ScriptPlayer
-import CommandLineIO
 
 /// Prints each event as a line, and runs commands from standard input. It needs no terminal.
 ///
@@ -53,7 +53,7 @@ final class PlainInterface: UserInterface {
     private static let requestedStepsMax = 1_000
     private static let changeWaitMaxNanoseconds: Int64 = 10_000_000_000
 
-    init(_ options: Session.Options, _ signals: SignalPipe) {
+    init(_ options: TerminalSession.Options, _ signals: SignalPipe) {
         endsWithCount = options.countsProblems
         isStrict = options.isStrict
         plain = Plain(lessons: options.lessons)
@@ -160,19 +160,19 @@ final class PlainInterface: UserInterface {
             }
             self.openChange = nil
         }
-        if requestedSteps > 0, situation.presenter?.isWaiting == true {
+        if requestedSteps > 0, situation.lessonDriver?.isWaiting == true {
             requestedSteps -= 1
             effects = [.turnPage]
         } else if isDone(situation), !awaitsOutcome() {
             effects = [.quit]
-        } else if openCall == nil, openChange == nil, !lines.isEmpty, situation.presenter?.isSettingUp != true {
-            effects = enter(lines.removeFirst(), isInLesson: situation.presenter != nil)
+        } else if openCall == nil, openChange == nil, !lines.isEmpty, situation.lessonDriver?.isSettingUp != true {
+            effects = enter(lines.removeFirst(), isInLesson: situation.lessonDriver != nil)
             // Where scripts work, they have `wait` for this.
             if waitsForResponses, situation.cluster?.refusal(of: .armedCommands) != nil { awaitChange(in: effects) }
         } else {
             mayContinue = false
         }
-        if situation.presenter?.isOver ?? true { requestedSteps = 0 }
+        if situation.lessonDriver?.isOver ?? true { requestedSteps = 0 }
         isReading =
             !input.isAtEnd && lines.isEmpty && !situation.isStarting
             && requestedSteps < PlainInterface.requestedStepsMax
@@ -238,7 +238,7 @@ final class PlainInterface: UserInterface {
         else {
             return false
         }
-        let isPlaying = situation.presenter.map { !$0.isOver && !$0.isWaiting } ?? false
+        let isPlaying = situation.lessonDriver.map { !$0.isOver && !$0.isWaiting } ?? false
         // The calls of a `load` don't count, because it never ends by itself.
         let isAnswered = clusterState.openCalls.allSatisfy { $0.owner == .traffic }
         return clusterState.rate == 0 || isAnswered && !isPlaying

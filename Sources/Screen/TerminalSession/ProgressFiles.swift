@@ -1,5 +1,5 @@
-import Platform
 import CommandLineIO
+import Platform
 
 /// A student's progress, in the XDG state directory: the finished items, the answers to tests, and the script of each
 /// task. If a file is damaged or can't be written, the session continues without it.

@@ -1,6 +1,7 @@
 import AudienceServer
 import Canvas
 import ClusterControl
+import CommandLineIO
 import Dashboard
 import DashboardState
 import Phones
@@ -9,7 +10,6 @@ import RaftAudit
 import RaftEvents
 import RaftTransport
 import ScriptPlayer
-import CommandLineIO
 import Terminal
 
 /// The dashboard: passes keys and events to the model, and shows the canvases that it draws.
@@ -20,7 +20,7 @@ final class ScreenInterface: UserInterface {
     private var model: Model
     private let history = HistoryFile()
     private let savesHistory: Bool
-    private var recorder: Recorder?
+    private var recorder: ScreenRecorder?
     private(set) var writeError: WriteError?
     /// The audience's web page; `nil` while it is closed.
     private var audience: AudienceHost?
@@ -54,7 +54,7 @@ final class ScreenInterface: UserInterface {
     /// Opens the screen.
     ///
     /// - Parameter asciiReason: Why the terminal shows only ASCII; `nil` if it shows all characters.
-    init(for cluster: any RunningCluster, _ options: Session.Options, _ asciiReason: String?) throws {
+    init(for cluster: any RunningCluster, _ options: TerminalSession.Options, _ asciiReason: String?) throws {
         savesHistory = options.savesHistory
         replay = options.replay?.cluster
         seats = options.seats
@@ -80,7 +80,7 @@ final class ScreenInterface: UserInterface {
     }
 
     var auditedState: AuditedState { model.auditedState }
-    var transcript: Transcript { model.run.chronicle.transcript }
+    var transcript: Transcript { model.run.derived.transcript }
     var dashboard: Model? { model }
     var attendedPlain: Plain? { nil }
     var audiencePort: Int? { audience?.port }
@@ -276,8 +276,8 @@ final class ScreenInterface: UserInterface {
         let former = recorder
         if let path {
             let isSecondTake = former.map { (try? Files.realPath($0.path)) == (try? Files.realPath(path)) } ?? false
-            let renaming = try Renaming.makeRoom(at: path)
-            recorder = try Recorder(path: path, size: model.setup.size, theme: model.setup.display.theme)
+            let renaming = try RenamedFile.makeRoom(at: path)
+            recorder = try ScreenRecorder(path: path, size: model.setup.size, theme: model.setup.display.theme)
             try former?.close()
             let ended = former.flatMap { isSecondTake ? nil : "recording saved to \($0.path); " } ?? ""
             show(.done("\(ended)recording to \(path)\(renaming?.remark ?? ""): record off stops it"))

@@ -1,5 +1,5 @@
-import Platform
 import CommandLineIO
+import Platform
 
 /// The directory for what outlasts a session: `raft-tui` in the XDG state directory.
 enum StateDirectory {

@@ -1,12 +1,12 @@
 import ClusterControl
-import EffectRunner
+import CommandLineIO
 import Dashboard
+import EffectRunner
 import RaftAudit
 import RaftEvents
 import ScriptPlayer
-import CommandLineIO
 
-/// The input and output of a ``Session``: the dashboard, or lines of text.
+/// The input and output of a ``TerminalSession``: the dashboard, or lines of text.
 @MainActor
 protocol UserInterface: AnyObject {
     /// The cluster's current state, and the audit of its events.
@@ -62,7 +62,7 @@ enum UserInput {
 struct InputContext {
     /// `nil` during a task.
     let cluster: (any RunningCluster)?
-    let presenter: Presenter?
+    let lessonDriver: LessonDriver?
     /// True while the first nodes are starting.
     let isStarting: Bool
 }

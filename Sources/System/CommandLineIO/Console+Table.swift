@@ -1,6 +1,6 @@
 import Basics
-import TextColumns
 import Platform
+import TextColumns
 
 // Lists that people read on a terminal, and that other programs read line by line.
 

@@ -1,7 +1,7 @@
 import Basics
-import TextColumns
 import Platform
 import Synchronization
+import TextColumns
 
 /// The program's output without a screen: lines on standard output, and messages on standard error.
 ///

@@ -1,7 +1,7 @@
+import CommandLineIO
 import Platform
 import ProgramCluster
 import Scratch
-import CommandLineIO
 
 /// The isolation of an examined program. The option `--in` selects it.
 package enum Confinement: Equatable, Sendable {

@@ -1,9 +1,9 @@
+import CommandLineIO
 import Essentials
 import OutsideView
 import Platform
 import ProgramCluster
 import Scratch
-import CommandLineIO
 
 /// Where an exam keeps its results, with the runs that prove them: the user's folder, or a temporary one that exists
 /// only if something was found.

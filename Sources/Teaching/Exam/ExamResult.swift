@@ -1,8 +1,8 @@
-import TextColumns
 import Essentials
 import Explanations
 import OutsideView
 import RaftAudit
+import TextColumns
 
 /// The result of a scenario, as `--json` prints it and a folder of results keeps it.
 package struct ExamResult: Codable {

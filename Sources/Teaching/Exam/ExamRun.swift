@@ -1,4 +1,5 @@
 import ClusterControl
+import CommandLineIO
 import Essentials
 import OutsideView
 import Platform
@@ -8,7 +9,6 @@ import RaftCore
 import RaftEvents
 import Script
 import ScriptPlayer
-import CommandLineIO
 
 /// How the nodes take part in an exam.
 struct ExamPace {

@@ -1,3 +1,4 @@
+import CommandLineIO
 import Essentials
 import Explanations
 import OutsideView
@@ -8,7 +9,6 @@ import RaftCore
 import RaftEvents
 import Script
 import ScriptPlayer
-import CommandLineIO
 import TraceFiles
 
 /// The exam of one program.

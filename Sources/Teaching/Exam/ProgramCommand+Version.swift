@@ -1,7 +1,7 @@
 import Basics
+import CommandLineIO
 import Essentials
 import ProgramCluster
-import CommandLineIO
 
 extension ProgramCommand {
     /// A digest of the sizes and times of the executable and of the files that the command names; `nil` if there is no

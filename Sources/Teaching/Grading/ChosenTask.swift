@@ -1,7 +1,7 @@
+import CommandLineIO
 import Essentials
 import Homework
 import Script
-import CommandLineIO
 
 /// A task that is named on the command line.
 package struct ChosenTask: Sendable {

@@ -1,8 +1,8 @@
-import TextColumns
+import CommandLineIO
 import Essentials
 import Homework
 import Script
-import CommandLineIO
+import TextColumns
 
 /// Grades the files of a whole class, and writes the results to a folder.
 package struct ClassGrading {

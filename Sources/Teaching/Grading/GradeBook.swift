@@ -1,8 +1,8 @@
 import Basics
-import TextColumns
 import Essentials
 import Homework
 import Script
+import TextColumns
 
 /// The marks of a class: a table for the screen, one for a spreadsheet, and a page for each student.
 struct GradeBook {

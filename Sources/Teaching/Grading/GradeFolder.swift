@@ -1,7 +1,7 @@
 import Basics
+import CommandLineIO
 import Essentials
 import Script
-import CommandLineIO
 
 /// The folder with the results of one task. Nothing in it is overwritten: outdated files move to `earlier/1`,
 /// `earlier/2` and so on.

@@ -1,5 +1,5 @@
-import Script
 import CommandLineIO
+import Script
 
 /// The class list with its grades filled in, so that the course's system can import it. All other cells stay as they are.
 struct GradeImport {

@@ -73,7 +73,7 @@ extension Assignment {
 
     private func stepWithOtherRoles(from attempt: Attempt) -> Hint? {
         for order in otherOrders {
-            let renaming = Renaming(
+            let renaming = ScriptRenaming(
                 node: { [nodes] node in nodes.firstIndex(of: node).map { order[$0] } ?? node }, key: { $0 },
                 value: { $0 })
             let other = Guide(of: renaming(task))

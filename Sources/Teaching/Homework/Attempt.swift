@@ -18,7 +18,7 @@ package struct Attempt {
     private let mayBreakRaft: Bool
     /// Copies of this value share the cluster until one of them plays.
     package private(set) var cluster: SimulatedCluster
-    private var rehearsal: Rehearsal
+    private var scriptSimulation: ScriptSimulation
     private var milestones: Milestones
     /// The first dead end that a command has found. Its condition may be false later, for example after a restart.
     private var earlierDeadEnd: Hint?
@@ -31,12 +31,12 @@ package struct Attempt {
         self.seed = seed
         self.mayBreakRaft = mayBreakRaft
         cluster = SimulatedCluster(.init(nodes: student.nodes ?? task.nodes ?? Script.defaultNodes, seed: seed))
-        rehearsal = Rehearsal(student)
+        scriptSimulation = ScriptSimulation(student)
         milestones = Milestones(of: task)
     }
 
-    package var script: Script { rehearsal.player.script }
-    package var state: ClusterState { rehearsal.auditedState.clusterState }
+    package var script: Script { scriptSimulation.player.script }
+    package var state: ClusterState { scriptSimulation.auditedState.clusterState }
 
     /// Returns the same script at its beginning, with another seed.
     package func with(seed: UInt64) -> Attempt { Attempt(script, at: task, seed: seed, mayBreakRaft: mayBreakRaft) }
@@ -46,7 +46,7 @@ package struct Attempt {
     /// Adds lines. Returns false if the whole script must be played again, because they change how the nodes start.
     @discardableResult
     package mutating func add(_ statements: [Statement]) -> Bool {
-        guard failure == nil, rehearsal.add(statements) else {
+        guard failure == nil, scriptSimulation.add(statements) else {
             let longer = Script(script.statements + statements)
             self = Attempt(longer, at: task, seed: seed, guide: guide, mayBreakRaft: mayBreakRaft)
             return false
@@ -61,7 +61,7 @@ package struct Attempt {
         if !isKnownUniquelyReferenced(&cluster) { cluster = cluster.copy() }
         var milestones = milestones
         var deadEnd = earlierDeadEnd
-        outcome = rehearsal.play(on: cluster, turns: turns) { [guide] event, state in
+        outcome = scriptSimulation.play(on: cluster, turns: turns) { [guide] event, state in
             milestones.apply(event, state)
             if case .began = event.kind { deadEnd = nil }
             if case .command = event.kind, deadEnd == nil {
@@ -75,7 +75,7 @@ package struct Attempt {
 
     /// Returns why the cluster has refused a command from this line on; `nil` if it has refused none.
     package func refusal(fromLine line: Int) -> CommandError? {
-        rehearsal.player.omissions.last { $0.line >= line }?.refusal
+        scriptSimulation.player.omissions.last { $0.line >= line }?.refusal
     }
 
     // MARK: - Results
@@ -86,14 +86,16 @@ package struct Attempt {
     /// Returns the hint of a kind for the script's end.
     package func hint(_ alert: Hint.Alert) -> Hint? {
         if alert == .deadEnd, let earlierDeadEnd { return earlierDeadEnd }
-        return guide?.hint(alert, for: rehearsal.auditedState, milestones: milestones.areMet)
+        return guide?.hint(alert, for: scriptSimulation.auditedState, milestones: milestones.areMet)
     }
 
     /// The dead end or the warning at the script's end.
     package var alert: Hint? { hint(.deadEnd) ?? hint(.warning) }
 
     /// Returns a guide's step for the script's end.
-    func step(by guide: Guide) -> Hint? { guide.hint(nil, for: rehearsal.auditedState, milestones: milestones.areMet) }
+    func step(by guide: Guide) -> Hint? {
+        guide.hint(nil, for: scriptSimulation.auditedState, milestones: milestones.areMet)
+    }
 
     /// Why the script has stopped before its end.
     package var failure: String? {
@@ -106,7 +108,7 @@ package struct Attempt {
 
     /// The script's own `expect` lines that were false, and its failure.
     package var errors: [String] {
-        let wrong = rehearsal.player.checks.compactMap { check in
+        let wrong = scriptSimulation.player.checks.compactMap { check in
             check.actual.map { "line \(check.line): you expect that \(check.condition.sentence), but \($0)" }
         }
         return wrong + (failure.map { [$0] } ?? [])
@@ -118,16 +120,16 @@ package struct Attempt {
     /// False if the task's first check fails. This is much quicker than ``isPassed``, which may simulate seconds.
     var meetsFirstCheck: Bool {
         guard case .expect(let condition)? = task.checks.statements.first?.kind else { return true }
-        return condition.holds(for: rehearsal.auditedState)
+        return condition.holds(for: scriptSimulation.auditedState)
     }
 
     /// Plays the task's checks on a copy of the cluster. The script must have been played.
     ///
     /// - Throws: ``CommandError`` if the task itself can't be played.
     package func grade() throws(CommandError) -> Grade {
-        var grade = Grade(errors: errors, hints: rehearsal.player.hints, nodes: state.table)
+        var grade = Grade(errors: errors, hints: scriptSimulation.player.hints, nodes: state.table)
         guard case .passed? = outcome else { return grade }
-        var checks = Rehearsal(task.checks, given: rehearsal.auditedState, mayBreakRaft: mayBreakRaft)
+        var checks = ScriptSimulation(task.checks, given: scriptSimulation.auditedState, mayBreakRaft: mayBreakRaft)
         let ending = checks.play(on: cluster.copy())
         grade.verdicts = milestones.verdicts
         grade.verdicts += checks.player.checks.map { Grade.Verdict(sentence: $0.condition.sentence, actual: $0.actual) }

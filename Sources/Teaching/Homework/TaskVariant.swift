@@ -56,7 +56,7 @@ package struct TaskVariant: Hashable, Sendable {
     /// Returns the words in a task's sentences that seem to name a node, a key or a value, and that no variant changes.
     package static func unchangedWords(in task: Script) -> [String] {
         let blank = Bytes("_".utf8)
-        let masked = Renaming(node: { _ in NodeID(63) }, key: { _ in blank }, value: { _ in blank })(task)
+        let masked = ScriptRenaming(node: { _ in NodeID(63) }, key: { _ in blank }, value: { _ in blank })(task)
         let guide = Guide(of: masked)
         let sentences = guide.ideas + guide.steps.map { $0.text } + guide.conclusions + masked.instructions
         let text = ([masked.title ?? ""] + sentences).joined(separator: " ")
@@ -74,11 +74,11 @@ package struct TaskVariant: Hashable, Sendable {
 
     /// Each node gets another number (Sattolo's algorithm). Keys and values get two more digits, so numbers stay
     /// numbers.
-    func renaming(nodes count: Int) -> Renaming {
+    func renaming(nodes count: Int) -> ScriptRenaming {
         var numbers = Array(1...count)
         for index in numbers.indices.dropFirst() { numbers.swapAt(index, number(index, below: index)) }
         let (key, value) = ("\(10 + number(10, below: 90))", "\(10 + number(11, below: 90))")
-        return Renaming(
+        return ScriptRenaming(
             node: { [numbers] in Int($0.rawValue) <= count ? NodeID(numbers[Int($0.rawValue) - 1]) : $0 },
             key: { $0 + key.utf8 }, value: { $0 + value.utf8 })
     }

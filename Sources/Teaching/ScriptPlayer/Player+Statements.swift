@@ -24,7 +24,7 @@ extension Player {
             if keepsScenes { scenes.append(clusterState) }
             lines += question.lines.map { "    \($0)" }
             if question.isPrediction { lines.append("  answer: \(question.solution)") }
-            if performance == nil { chosen = question.commands.first }
+            if pacing == nil { chosen = question.commands.first }
             present(.question(question, isAnswered: false))
         case .forbid, .once, .guidance:
             return .unstartable(
@@ -68,10 +68,10 @@ extension Player {
             lines.append("\(statement.kind) → yes")
         case .command(let command): begin(command, on: cluster)
         case .shorthand(.automaticPace):
-            performance?.wantedSpeed = nil
+            pacing?.wantedSpeed = nil
             lines.append("\(statement.kind)")
         case .shorthand(let shorthand):
-            let speed = performance?.pace == nil ? speed : performance?.wantedSpeed ?? Performance.defaultPace
+            let speed = pacing?.pace == nil ? speed : pacing?.wantedSpeed ?? PlayerPacing.defaultPace
             do throws(CommandError) {
                 begin(try shorthand.command(in: clusterState, speed: speed), on: cluster)
             } catch {
@@ -83,8 +83,8 @@ extension Player {
 
     mutating func begin(_ command: Command, on cluster: any Cluster) {
         // The presenter's pace scales the speed that the script asks for.
-        if case .speed(let rate) = command, performance?.pace != nil {
-            performance?.wantedSpeed = rate
+        if case .speed(let rate) = command, pacing?.pace != nil {
+            pacing?.wantedSpeed = rate
             return lines.append("\(command)")
         }
         do throws(CommandError) {
@@ -147,14 +147,14 @@ extension Player {
         let given =
             repeatsUser
             ? command.withClient(timeout: Client.callTimeout)
-            : command.withClient(timeout: performance?.callTimeout, isPatient: false)
+            : command.withClient(timeout: pacing?.callTimeout, isPatient: false)
         let call = try cluster.perform(given, given: clusterState)
         if case .speed(let rate) = command { speed = rate }
         if command == .freeze {
             hasFrozenClock = true
-            performance?.orderedRate = nil
-            // If the presenter thaws the clock by hand, it must run at the presentation's pace.
-            if let pace = performance?.pace { _ = try? cluster.perform(.speed(pace), given: clusterState) }
+            pacing?.orderedRate = nil
+            // If the presenter thaws the clock by hand, it must run at the lesson's pace.
+            if let pace = pacing?.pace { _ = try? cluster.perform(.speed(pace), given: clusterState) }
         }
         return call
     }

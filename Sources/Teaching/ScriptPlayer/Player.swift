@@ -59,15 +59,15 @@ package struct Player {
     /// The cluster's state at each sentence and question; empty unless ``keepsScenes`` is true.
     package internal(set) var scenes: [ClusterState] = []
 
-    /// The presentation's state; `nil` without a presenter. A presented script waits for its presenter after each
+    /// The steps shown and the pace; `nil` without a presenter. A presented script waits for its presenter after each
     /// sentence and question, and while the clock is frozen.
-    package var performance: Performance?
+    package var pacing: PlayerPacing?
     /// Whether the script has frozen the clock.
     var hasFrozenClock = false
     /// The clock's rate while it isn't frozen.
     var speed = 1.0
     /// The latest sentence or question for the audience.
-    package var slide: Slide? { performance?.slides.last }
+    package var slide: Slide? { pacing?.slides.last }
     /// The cluster's state and the audit of its events so far.
     package private(set) var auditedState = AuditedState()
     /// The output lines since the last ``takeLines()``.
@@ -107,9 +107,9 @@ package struct Player {
     }
 
     /// A player at the beginning of a script.
-    package init(_ script: Script, performance: Performance? = nil) {
+    package init(_ script: Script, pacing: PlayerPacing? = nil) {
         self.script = script
-        self.performance = performance
+        self.pacing = pacing
     }
 
     /// Adds lines, also after the script's end. Returns false, and adds none, if they belong before the nodes' start.
@@ -122,7 +122,7 @@ package struct Player {
         return true
     }
 
-    private var isPresented: Bool { performance != nil }
+    private var isPresented: Bool { pacing != nil }
     /// True if a dashboard plays the commands that its user has saved.
     var repeatsUser: Bool { isPresented && script.isSavedSession && script.isSilent }
 
@@ -151,7 +151,7 @@ package struct Player {
         chaos.handle(events)
         for event in events {
             auditedState.apply(event)
-            performance?.apply(event)
+            pacing?.apply(event)
             searches.apply(event)
             noteAnswer(event)
             for outcome in openCommands.apply(event, given: clusterState) where outcome.isFailure {
@@ -170,7 +170,7 @@ package struct Player {
         guard !armed.waiting.isEmpty else {
             chaos.handle(events)
             for event in events {
-                performance?.apply(event)
+                pacing?.apply(event)
                 searches.apply(event)
                 noteAnswer(event)
             }

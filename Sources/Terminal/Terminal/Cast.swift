@@ -1,6 +1,6 @@
 import Canvas
-import TextColumns
 import Essentials
+import TextColumns
 
 /// Encodes a recording of the screen as asciicast version 2: a line of JSON as the header, then one for each change.
 /// The caller writes the lines to a file.

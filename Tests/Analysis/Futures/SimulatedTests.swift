@@ -21,13 +21,13 @@ struct SimulatedTests {
     /// Plays a script that must pass without a refusal. Returns the last state.
     private func play(_ text: String, seed: UInt64 = 1) throws -> ClusterState {
         let script = try Script(parsing: text, nodes: nil)
-        var rehearsal = Rehearsal(script)
-        let outcome = rehearsal.play(on: cluster(nodes: script.nodes ?? 3, seed: seed))
-        let failures = rehearsal.player.hints + rehearsal.player.checks.compactMap(\.actual)
+        var scriptSimulation = ScriptSimulation(script)
+        let outcome = scriptSimulation.play(on: cluster(nodes: script.nodes ?? 3, seed: seed))
+        let failures = scriptSimulation.player.hints + scriptSimulation.player.checks.compactMap(\.actual)
         try #require(
-            outcome == .passed(expectations: rehearsal.player.checks.count) && failures.isEmpty,
+            outcome == .passed(expectations: scriptSimulation.player.checks.count) && failures.isEmpty,
             "\(outcome) \(failures)\n\(text)")
-        return rehearsal.auditedState.clusterState
+        return scriptSimulation.auditedState.clusterState
     }
 
     private func playAll(of origin: Origin, seed: UInt64) throws {
@@ -103,7 +103,7 @@ struct SimulatedTests {
             let nodes = seed % 2 == 0 ? 3 : 5
             let cluster = cluster(nodes: nodes, seed: 2 * seed + 1)
             let start = "futures" + String(repeating: " -", count: nodes) + "\noption entries-per-message 1\n"
-            var before = Rehearsal(
+            var before = ScriptSimulation(
                 try Script(
                     parsing: start + turmoil(nodes: nodes, &random) + "power all\nsleep 1s\nrevive all", nodes: nil))
             _ = before.play(on: cluster) { _, state in
@@ -112,7 +112,7 @@ struct SimulatedTests {
             let outlook = Outlook(try Board(disksOf: before.auditedState.clusterState))
             let fates = outlook.board.entries.map { (entry: $0, fate: outlook.fate(of: $0)) }
             if outlook.board.omitted == 0 { counts[Origin(outlook.board).verdict.rawValue, default: 0] += 1 }
-            var after = Rehearsal(
+            var after = ScriptSimulation(
                 try Script(parsing: turmoil(nodes: nodes, &random), nodes: nodes), given: before.auditedState)
             _ = after.play(on: cluster) { event, state in
                 guard case .node(_, _, .raft(.roleChanged)) = event.kind, let log = state.clusterState.leader?.log

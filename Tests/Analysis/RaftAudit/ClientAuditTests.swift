@@ -7,7 +7,7 @@ import Testing
 @testable import RaftAudit
 
 /// A history of calls, as events.
-private struct History {
+private struct CallEvents {
     var audit = ClientAudit()
     private var sequence: UInt64 = 0
 
@@ -54,7 +54,7 @@ private func get(_ key: String = "x") -> Request { .get(key: bytes(key), .readin
 private func value(_ text: String) -> ClientResult { .value(bytes(text)) }
 
 struct AbsentKeyTests {
-    private var history = History()
+    private var history = CallEvents()
     private let deletion = Request.write(.delete(key: bytes("x")))
 
     private mutating func readAbsentKeys() {
@@ -96,7 +96,7 @@ struct AbsentKeyTests {
 struct ClientAuditTests {
     @Test("consecutive calls must have the answers of a single store")
     func sequential() {
-        var history = History()
+        var history = CallEvents()
         history.perform(1, get(), .notFound)
         history.perform(2, set("1"), .ok)
         history.perform(3, get(), value("1"))
@@ -113,7 +113,7 @@ struct ClientAuditTests {
 
     @Test("a read must not miss a write that ended before the read began")
     func stale() {
-        var history = History()
+        var history = CallEvents()
         history.perform(1, set("1"), .ok)
         history.perform(2, set("2"), .ok)
         history.perform(3, get(), value("1"))
@@ -123,7 +123,7 @@ struct ClientAuditTests {
     @Test("a read during a write may see it or not, but a later read can't miss what an earlier one saw")
     func concurrent() {
         for (first, second, isPossible) in [("1", "2", true), ("2", "2", true), ("1", "1", true), ("2", "1", false)] {
-            var history = History()
+            var history = CallEvents()
             history.perform(1, set("1"), .ok)
             history.call(2, set("2"), by: "writer")
             history.perform(3, get(), value(first))
@@ -138,7 +138,7 @@ struct ClientAuditTests {
         for (reads, isPossible) in [
             (["1", "1"], true), (["1", "2"], true), (["2", "2"], true), (["2", "1"], false),
         ] {
-            var history = History()
+            var history = CallEvents()
             history.perform(1, set("1"), .ok)
             history.perform(2, set("2"), .unknown)
             for (offset, read) in reads.enumerated() { history.perform(UInt64(3 + offset), get(), value(read)) }
@@ -149,7 +149,7 @@ struct ClientAuditTests {
     @Test("a rejected write has no effect")
     func refused() {
         for result in [ClientResult.notLeader(nil), .error("n2 is down")] {
-            var history = History()
+            var history = CallEvents()
             history.perform(1, set("1"), .ok)
             history.perform(2, set("2"), result)
             history.perform(3, get(), value("2"))
@@ -159,7 +159,7 @@ struct ClientAuditTests {
 
     @Test("a call without an answer may have taken effect")
     func open() {
-        var history = History()
+        var history = CallEvents()
         history.call(1, set("1"), by: "writer")
         history.perform(2, get(), value("1"))
         #expect(history.isLinearizable)
@@ -171,7 +171,7 @@ struct ClientAuditTests {
     func retried() {
         let increment = Request.write(.increment(key: bytes("n"), by: 1))
         func history(first: ClientResult, again: ClientResult, then read: String) -> Bool {
-            var history = History()
+            var history = CallEvents()
             history.perform(1, increment, first)
             history.perform(2, increment, again, isRetry: true)
             history.perform(3, get("n"), value(read))
@@ -189,7 +189,7 @@ struct ClientAuditTests {
     func mismatchWithoutValue() {
         let swap = Request.write(.compareAndSet(key: bytes("x"), old: bytes("1"), new: bytes("2")))
         func history(_ first: ClientResult, _ again: ClientResult, value present: String = "3") -> Bool {
-            var history = History()
+            var history = CallEvents()
             history.perform(1, set(present), .ok)
             history.perform(2, swap, first)
             history.perform(3, set("1"), .ok, by: "bob")
@@ -207,7 +207,7 @@ struct ClientAuditTests {
 
     @Test("a list must have exactly the keys that exist", arguments: [["x"], [], ["x", "y"]])
     func keys(listed: [String]) {
-        var history = History()
+        var history = CallEvents()
         history.perform(1, set("1", "x"), .ok)
         history.perform(2, get("y"), .notFound)
         history.perform(3, .keys(prefix: [], .readindex), .keys(listed.map { Array($0.utf8) }))
@@ -218,7 +218,7 @@ struct ClientAuditTests {
         "a page must have the keys between its bounds, and says nothing about others",
         arguments: [(["b", "c"], true), (["b", "d"], false), (["c", "d"], false), (["b"], false)])
     func page(listed: [String], isRight: Bool) {
-        var history = History()
+        var history = CallEvents()
         for (number, key) in zip(1..., ["a", "b", "c", "d"]) { history.perform(UInt64(number), set("1", key), .ok) }
         let request = Request.keys(prefix: [], .readindex, page: ListPage(after: bytes("a"), limit: 1))
         history.perform(5, request, .keys(listed.map(bytes)))
@@ -237,7 +237,7 @@ struct ClientAuditTests {
             (.write(.delete(key: bytes("x"))), .notFound, .notFound),
         ]
         for (request, result, then) in firsts {
-            var history = History()
+            var history = CallEvents()
             for node in 1...3 { history.start(node, with: node == 2 ? [TermRun(term: Term(1), count: 2)] : []) }
             history.perform(1, request, result)
             history.perform(2, get(), then)
@@ -246,7 +246,7 @@ struct ClientAuditTests {
             #expect(!history.isLinearizable)
         }
         for impossible in [ClientResult.mismatch(bytes("7")), .mismatch(bytes("-1"))] {
-            var history = History()
+            var history = CallEvents()
             history.start(1, with: [TermRun(term: Term(1), count: 2)])
             history.perform(1, impossible == .mismatch(bytes("7")) ? swap : increment, impossible)
             #expect(!history.isLinearizable, "\(impossible) to what would have been done")
@@ -254,7 +254,7 @@ struct ClientAuditTests {
         // Either of the two reads may have found the initial value, because a write happened between them.
         for first in ["2", "3"] {
             let second = first == "2" ? "3" : "2"
-            var history = History()
+            var history = CallEvents()
             history.start(1, with: [TermRun(term: Term(1), count: 2)])
             history.call(1, get(), by: "a")
             history.call(2, get(), by: "b")
@@ -263,7 +263,7 @@ struct ClientAuditTests {
             history.answer(2, value(first), to: "b")
             #expect(history.isLinearizable)
         }
-        var restarted = History()
+        var restarted = CallEvents()
         restarted.start(1, with: [])
         restarted.start(1, with: [TermRun(term: Term(1), count: 2)])
         restarted.perform(1, get(), value("7"))
@@ -272,7 +272,7 @@ struct ClientAuditTests {
 
     @Test("a write with an unknown result that is repeated later may have taken effect long before")
     func lateRetry() {
-        var history = History()
+        var history = CallEvents()
         history.perform(1, set("1"), .unknown)
         history.perform(2, set("2"), .ok, by: "bob")
         history.perform(3, set("1"), .ok, isRetry: true)
@@ -284,9 +284,9 @@ struct ClientAuditTests {
 
     @Test("the answer to a late retry must fit what others have seen meanwhile")
     func lateAnswer() {
-        func history(answer: String) -> History {
+        func history(answer: String) -> CallEvents {
             let increment = Request.write(.increment(key: bytes("x"), by: 1))
-            var history = History()
+            var history = CallEvents()
             history.perform(1, increment, .unknown)
             history.perform(2, get(), value("1"), by: "bob")
             history.perform(3, set("7"), .ok, by: "bob")
@@ -299,7 +299,7 @@ struct ClientAuditTests {
 
     @Test("a search that gives up is undecided, and resumes with the next write")
     func givesUp() {
-        var history = History()
+        var history = CallEvents()
         history.perform(100, set("0"), .ok)
         for number in 0..<20 as Range<UInt64> {
             history.perform(number, .write(.increment(key: bytes("x"), by: 1 << number)), .unknown, by: "s\(number)")
@@ -314,7 +314,7 @@ struct ClientAuditTests {
 
     @Test("many writes with unknown results and few values don't stop the search")
     func manyUnknown() {
-        var history = History()
+        var history = CallEvents()
         for number in 0..<60 as Range<UInt64> {
             let swap = Operation.compareAndSet(
                 key: bytes("x"), old: bytes("\(number % 5)"), new: bytes("\(number % 4)"))
@@ -326,7 +326,7 @@ struct ClientAuditTests {
 
     @Test("more open writes than slots are undecided, and never a false finding")
     func tooManyOpen() {
-        var history = History()
+        var history = CallEvents()
         for number in 0..<200 as Range<UInt64> { history.call(number, set("\(number)"), by: "s\(number)") }
         history.perform(200, get(), value("199"))
         for number in 0..<200 as Range<UInt64> { history.answer(number, .ok, to: "s\(number)") }
@@ -338,7 +338,7 @@ struct ClientAuditTests {
 
     @Test("a repeated write has taken effect once it is answered, even if the first answer is still missing")
     func retryEndsFirst() {
-        var history = History()
+        var history = CallEvents()
         history.call(1, set("1"))
         history.perform(2, set("1"), .ok, isRetry: true)
         history.perform(3, get(), .notFound, by: "bob")
@@ -349,7 +349,7 @@ struct ClientAuditTests {
     @Test("a stale answer to a weak read is reported, but is no violation")
     func weakReads() {
         func local() -> Request { .get(key: bytes("x"), .local) }
-        var history = History()
+        var history = CallEvents()
         history.perform(1, set("1"), .ok)
         history.call(2, set("2"), by: "w")
         history.call(3, local(), by: "r")
@@ -370,7 +370,7 @@ struct ClientAuditTests {
 
     @Test("the answer to a weak read doesn't restrict later answers")
     func weakReadsBindNobody() {
-        var history = History()
+        var history = CallEvents()
         history.perform(1, set("1"), .ok)
         history.call(2, set("2"), by: "w")
         history.perform(3, .get(key: bytes("x"), .local), value("2"), by: "r")
@@ -431,7 +431,7 @@ private struct SmallHistory {
     }
 
     var isFoundLinearizable: Bool {
-        var history = History()
+        var history = CallEvents()
         for moment in 0..<16 {
             for (number, call) in calls.enumerated() where call.begin == moment {
                 history.call(UInt64(number + 1), call.request, by: "c\(number)")

@@ -75,7 +75,7 @@ if isChosen("catch-up") {
     for node in [1, 2] { try fill(NodeID(node), of: 1, in: directory, count: million) }
     try fill(NodeID(3), of: 1, in: directory, count: 1)
     let cluster = try LiveCluster(.init(nodes: 3, dataDirectory: directory, settings: settings(every: nil)))
-    let load = Load(cluster, keys: 1_000)
+    let load = SteadyWriter(cluster, keys: 1_000)
     cluster.start()
     try load.run(0.01, rate: 0)
     try load.perform(.isolate(.node(NodeID(3))))
@@ -100,7 +100,7 @@ if isChosen("catch-up") {
 
 if isChosen("snapshot") {
     let cluster = try LiveCluster(.init(nodes: 3, settings: settings(every: nil)))
-    let load = Load(cluster, keys: 100_000)
+    let load = SteadyWriter(cluster, keys: 100_000)
     cluster.start()
     try load.run(10, rate: 0) { $0.leader != nil }
     try load.run(12, rate: 10_000)
@@ -141,7 +141,7 @@ if isChosen("snapshot") {
 if isChosen("memory") {
     let writes = getenv("WRITES").flatMap { Int(String(cString: $0)) } ?? 1_000_000
     let cluster = try LiveCluster(.init(nodes: 3))
-    let load = Load(cluster, keys: 1_000)
+    let load = SteadyWriter(cluster, keys: 1_000)
     cluster.start()
     try load.run(10, rate: 0) { $0.leader != nil }
     let start = cluster.now

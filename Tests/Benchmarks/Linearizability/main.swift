@@ -23,7 +23,7 @@ func fail(_ reason: String) -> Never {
 }
 
 for clients in [16, 64] {
-    let history = History(seed: seed, operations: operations, keys: keys, clients: clients)
+    let history = GeneratedHistory(seed: seed, operations: operations, keys: keys, clients: clients)
     let (audit, seconds) = judge(history.events)
     print(
         "\(operations) operations on \(keys) keys by \(clients) clients: \((seconds * 1_000).rounded() / 1_000) s,",

@@ -1,9 +1,9 @@
 import Canvas
 import ClusterControl
 import Dashboard
+import DashboardState
 import KeyValue
 import LiveCluster
-import DashboardState
 import RaftCore
 import RaftEvents
 
@@ -30,7 +30,7 @@ func whatIfTimes(afterEvents count: UInt64) throws -> [Duration] {
     follow { $0.sequence >= count }
     try cluster.perform(.freeze, given: model.present)
     _ = model.update(.forgot(upTo: cluster.past?.forgotten ?? 0))
-    let timeline = model.run.chronicle.timeline
+    let timeline = model.run.derived.timeline
     return try (10..<100).map { percent in
         var copy = model
         _ = copy.update(.pointed(.event(timeline.startIndex + timeline.count * percent / 100)))

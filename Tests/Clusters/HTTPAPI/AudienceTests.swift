@@ -1,7 +1,7 @@
-import TestSupport
 import Canvas
 import HTTP
 import Testing
+import TestSupport
 
 @testable import AudienceServer
 
@@ -78,7 +78,7 @@ import Testing
     @Test("candidates that ask together split the room, and a voter can vote only for the first", arguments: [7, 60])
     func election(count: Int) throws {
         for isSplit in [true, false] {
-            var room = Room()
+            var room = AudienceState()
             room.ask("Vote.", choices: ["Ada", "Ben"])
             let seats = (1...count).map { "seat \($0)" }
             room.beginElection(among: Set(seats), isSplit: isSplit)
@@ -244,8 +244,8 @@ import Testing
 
 /// The votes and permissions of a room, without a network.
 struct RoomTests {
-    private func room(asking question: String = "Who leads?") throws -> (room: Room, id: Int) {
-        var room = Room()
+    private func room(asking question: String = "Who leads?") throws -> (room: AudienceState, id: Int) {
+        var room = AudienceState()
         room.ask(question, choices: ["n1", "n2"])
         return (room, try #require(room.poll).id)
     }
@@ -255,10 +255,10 @@ struct RoomTests {
         var (room, id) = try room()
         for seat in ["a", "b", "c"] { try room.vote(1, for: id, round: 1, from: seat) }
         room.close()
-        #expect(throws: Refusal.self) { try room.vote(2, for: id, round: 1, from: "a") }
+        #expect(throws: AudienceRefusal.self) { try room.vote(2, for: id, round: 1, from: "a") }
         room.voteAgain()
         #expect(room.poll?.counts == [0, 0] && room.poll?.before == [3, 0])
-        #expect(throws: Refusal.self) { try room.vote(2, for: id, round: 1, from: "a") }
+        #expect(throws: AudienceRefusal.self) { try room.vote(2, for: id, round: 1, from: "a") }
         try room.vote(2, for: id, round: 2, from: "a")
         #expect(room.poll?.counts == [0, 1])
         room.reveal(2)
@@ -270,7 +270,7 @@ struct RoomTests {
     func choices() throws {
         var (room, id) = try room()
         for choice in [0, 3, -1] {
-            #expect(throws: Refusal.self) { try room.vote(choice, for: id, round: 1, from: "a") }
+            #expect(throws: AudienceRefusal.self) { try room.vote(choice, for: id, round: 1, from: "a") }
         }
     }
 

@@ -31,7 +31,7 @@ struct NodeAddressTests {
 
     @Test("faults with control characters in their text are rejected")
     func controlCharacters() {
-        func faults(_ text: String) -> NodeFaults? {
+        func faults(_ text: String) -> FaultStatus? {
             let body = #"{"node":1,"faults":["\#(text)"],"undo":[]}"#
             return Survey.finding(in: HTTPResponse(status: 503, body: Array(body.utf8))).faults
         }

@@ -1,9 +1,9 @@
-import TestSupport
 import KeyValue
 import NIOCore
 import NIOPosix
 import Synchronization
 import Testing
+import TestSupport
 
 @testable import HTTP
 @testable import HTTPAPI
@@ -12,7 +12,7 @@ import Testing
 struct Site: Sendable {
     let node: NodeDouble
     let port: Int
-    let log: Log
+    let log: StoredMessages
 
     @TaskLocal fileprivate static var served: Site?
 
@@ -33,7 +33,7 @@ struct Site: Sendable {
     static func run<Result: Sendable>(
         _ change: (inout ServiceOptions) -> Void, _ body: @Sendable (Site) async throws -> Result
     ) async throws -> Result {
-        let (node, log) = (NodeDouble(), Log())
+        let (node, log) = (NodeDouble(), StoredMessages())
         var options = ServiceOptions()
         options.warn = { message, _ in log.add(message) }
         options.workers = OwnThreads.executor
@@ -245,7 +245,7 @@ final class Wire: Sendable {
 }
 
 /// A log whose messages are stored, so that tests can wait for them.
-struct Log: Sendable {
+struct StoredMessages: Sendable {
     private final class Lines: Sendable {
         let state = Mutex<(texts: [String], waiters: [(line: String, continuation: CheckedContinuation<Void, Never>)])>(
             ([], []))

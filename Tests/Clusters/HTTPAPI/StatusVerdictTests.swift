@@ -49,7 +49,7 @@ struct StatusVerdictTests {
 
     @Test("while a node reads its disk, the only advice is to wait")
     func reading() {
-        let survivor = Survey.Finding.stopped(NodeFaults(node: NodeID(1), faults: [], undo: [], starting: true))
+        let survivor = Survey.Finding.stopped(FaultStatus(node: NodeID(1), faults: [], undo: [], starting: true))
         let table = table(survivor, node(2), .down("refused"))
         #expect(table.trouble == "the cluster can't serve yet: wait until n1 has read its disk")
     }

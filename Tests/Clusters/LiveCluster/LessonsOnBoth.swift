@@ -28,7 +28,7 @@ struct LessonsOnBoth {
         let script = try lesson.script()
         let cluster = try LockstepCluster(nodes: script.nodes)
         defer { cluster.close() }
-        check(lesson, Performance(of: script, on: cluster))
+        check(lesson, PlayedScript(of: script, on: cluster))
     }
 
     @Test("a lesson passes in simulated worlds, with and without latency", arguments: Effort.sample(of: lessons))
@@ -38,7 +38,7 @@ struct LessonsOnBoth {
             let latency = seed.isMultiple(of: 2) ? LessonsOnBoth.usualLatency : .zero ... .zero
             let nodes = script.nodes ?? LiveCluster.defaultSize
             let cluster = SimulatedCluster(.init(nodes: nodes, seed: seed, latency: latency))
-            check(lesson, Performance(of: script, on: cluster), ", seed \(seed)")
+            check(lesson, PlayedScript(of: script, on: cluster), ", seed \(seed)")
         }
     }
 
@@ -48,7 +48,7 @@ struct LessonsOnBoth {
         for seed in Effort.rounds(1, thorough: 5) {
             let nodes = script.nodes ?? LiveCluster.defaultSize
             let cluster = SimulatedCluster(.init(nodes: nodes, seed: seed, latency: LessonsOnBoth.usualLatency))
-            check(lesson, Performance(of: script, on: cluster), " with pauses, seed \(seed)")
+            check(lesson, PlayedScript(of: script, on: cluster), " with pauses, seed \(seed)")
         }
     }
 
@@ -58,13 +58,13 @@ struct LessonsOnBoth {
         for seed in Effort.rounds(2, thorough: 20) {
             let cluster = SimulatedCluster(.init(nodes: script.nodes ?? LiveCluster.defaultSize, seed: seed))
             var random = Generator(seed: seed)
-            let performance = Performance(of: script, on: cluster) { .milliseconds(random.below(3) == 0 ? 0 : 20) }
+            let performance = PlayedScript(of: script, on: cluster) { .milliseconds(random.below(3) == 0 ? 0 : 20) }
             check(lesson, performance, " with a late player, seed \(seed)")
         }
     }
 
     /// Checks that the lesson passes, that no command in it is rejected, and that everything it waits for happens.
-    private func check(_ lesson: Lesson, _ performance: Performance, _ circumstances: String = "") {
+    private func check(_ lesson: Lesson, _ performance: PlayedScript, _ circumstances: String = "") {
         performance.check(lesson.name + circumstances)
         for line in performance.lines where line.contains("→ refused: ") || line.hasSuffix("→ never happened") {
             // The lessons on membership show this refusal on purpose.

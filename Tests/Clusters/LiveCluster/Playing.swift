@@ -7,7 +7,7 @@ import ScriptPlayer
 import Testing
 
 /// The result of playing a script to its end.
-struct Performance {
+struct PlayedScript {
     var outcome: Player.Outcome
     var events: [Event]
     /// The player's output.

@@ -17,7 +17,7 @@ import Testing
 final class RecordedRun {
     let bench: ClusterBench
     let journal: InputJournal
-    private var faults: RandomFaults
+    private var faults: RandomCommands
     private let memories = Memories()
 
     static let pastBytes: Int = 150_000
@@ -45,7 +45,7 @@ final class RecordedRun {
         }
         bench = ClusterBench(live)
         journal = try #require(live.journal)
-        faults = RandomFaults(seed: seed)
+        faults = RandomCommands(seed: seed)
         try bench.follow { $0.leader != nil }
     }
 
@@ -88,7 +88,7 @@ final class RecordedRun {
 }
 
 /// Draws calls, faults and repairs. Many are impossible at their moment, and the cluster rejects them.
-struct RandomFaults {
+struct RandomCommands {
     private var random: Generator
     private var count = 0
 

@@ -24,7 +24,7 @@ struct RuleStoriesOnBoth {
                 .init(nodes: script.nodes ?? 5, seed: $0, latency: .milliseconds(10) ... .milliseconds(30)))
         }
         for cluster in [live] + simulated {
-            let performance = Performance(of: script, on: cluster)
+            let performance = PlayedScript(of: script, on: cluster)
             if case .passed = performance.outcome {} else { Issue.record("\(performance.outcome)") }
             var state = AuditedState()
             for event in performance.events { state.apply(event) }

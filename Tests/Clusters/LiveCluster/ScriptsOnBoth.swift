@@ -1,9 +1,9 @@
 import Effort
-import TestSupport
 import LiveCluster
 import RaftSimulator
 import Script
 import Testing
+import TestSupport
 
 /// The test scripts, played on real nodes (TCP on 127.0.0.1, files and threads) and in simulated worlds.
 @Suite(.serialized, .timeLimit(.minutes(10)))
@@ -16,7 +16,7 @@ struct ScriptsOnBoth {
         let script = try script(named: name)
         let cluster = try LockstepCluster(nodes: script.nodes)
         defer { cluster.close() }
-        Performance(of: script, on: cluster).check(name)
+        PlayedScript(of: script, on: cluster).check(name)
     }
 
     @Test("a script passes in simulated worlds", arguments: Effort.sample(of: TestScripts.names))
@@ -24,7 +24,7 @@ struct ScriptsOnBoth {
         let script = try script(named: name)
         for seed in Effort.rounds(4, thorough: 20) {
             let cluster = SimulatedCluster(.init(nodes: script.nodes ?? LiveCluster.defaultSize, seed: seed))
-            Performance(of: script, on: cluster).check("\(name), seed \(seed)")
+            PlayedScript(of: script, on: cluster).check("\(name), seed \(seed)")
         }
     }
 

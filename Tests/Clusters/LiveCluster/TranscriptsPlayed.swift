@@ -6,8 +6,8 @@ import RaftEvents
 import RaftSimulator
 import Script
 import ScriptPlayer
-import TestSupport
 import Testing
+import TestSupport
 
 /// A saved transcript repeats what was done to a cluster.
 @Suite(.long, .timeLimit(.minutes(10)))
@@ -66,7 +66,7 @@ struct TranscriptsPlayed {
     }
 
     private func play(_ script: Script, seed: UInt64) -> Played {
-        Played(Performance(of: script, on: SimulatedCluster(.init(nodes: script.nodes ?? 5, seed: seed))))
+        Played(PlayedScript(of: script, on: SimulatedCluster(.init(nodes: script.nodes ?? 5, seed: seed))))
     }
 }
 
@@ -86,7 +86,7 @@ private struct Played {
     /// Commands that aren't compared: they only help the same nodes to lead, set the cluster up, or control its clock.
     private static let unimportant = ["hold-timer", "free-timer", "speed", "freeze", "thaw", "option", "latency"]
 
-    init(_ performance: Performance) {
+    init(_ performance: PlayedScript) {
         outcome = performance.outcome
         for event in performance.events { take(event) }
         auditedState.finish()

@@ -1,9 +1,9 @@
 import ClusterControl
 import KeyValue
-import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents
+import ScreenContent
 import ScreenSupport
 import Script
 
@@ -121,7 +121,7 @@ final class WhatIf {
     func nodesWithOtherDisks() -> [NodeID] {
         comeToRest()
         let paused = state.nodes.filter(\.isPaused).map(\.id)
-        func promises(of node: NodeID) -> String? {
+        func acknowledgedWrites(of node: NodeID) -> String? {
             let replica = cluster.world.servers[cluster.world.index(of: node)].replica
             guard let raft = replica.memory.node?.raft else { return nil }
             // A paused node hasn't learned yet that its new snapshot is on the disk.
@@ -130,12 +130,12 @@ final class WhatIf {
                 + "\(raft.log.entries(from: raft.log.firstIndex))"
         }
         return state.nodes.filter { $0.isRunning && $0.disk == .ok }.map(\.id).filter { node in
-            let before = promises(of: node)
+            let before = acknowledgedWrites(of: node)
             let isSynced = state[node].map { $0.isPaused || $0.durable >= $0.log.last } ?? false
             attempt("power \(node.rawValue)")
             attempt("revive \(node.rawValue)")
             comeToRest()
-            return !isSynced || promises(of: node) != before
+            return !isSynced || acknowledgedWrites(of: node) != before
         }
     }
 

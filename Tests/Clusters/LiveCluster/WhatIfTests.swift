@@ -9,8 +9,8 @@ import RaftCore
 import RaftEvents
 import Script
 import StandaloneNode
-import TestSupport
 import Testing
+import TestSupport
 
 @testable import LiveCluster
 @testable import RaftReplica
@@ -36,7 +36,7 @@ struct WhatIfTests {
             #expect(whatIf.copy().falsehoodsAtRest() == [], place)
             #expect(whatIf.copy().nodesWithOtherDisks() == [], place)
             #expect(whatIf.copy().messagesWithoutEnd() == [], place)
-            var faults = RandomFaults(seed: seed * 100 + UInt64(round))
+            var faults = RandomCommands(seed: seed * 100 + UInt64(round))
             for _ in 1...4 {
                 whatIf.attempt(faults.line(in: whatIf.state))
                 whatIf.run(for: faults.pause())

@@ -34,8 +34,8 @@ struct LogSearchesTests {
         }
         var searches = LogSearches()
         var answersOnLostEntry: [Bool?] = []
-        var rehearsal = Rehearsal(try Script(parsing: Self.story, nodes: 5))
-        let outcome = rehearsal.play(on: SimulatedCluster(.init(nodes: 5, seed: 2))) { event, state in
+        var scriptSimulation = ScriptSimulation(try Script(parsing: Self.story, nodes: 5))
+        let outcome = scriptSimulation.play(on: SimulatedCluster(.init(nodes: 5, seed: 2))) { event, state in
             searches.apply(event)
             let answers = conditions.map { $0.truth(for: state, &searches) }
             #expect(answers == conditions.map { $0.truth(for: state) }, "event \(event.sequence)")

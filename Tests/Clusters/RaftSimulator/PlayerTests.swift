@@ -80,7 +80,7 @@ struct PlayerTests {
             first.play(untilStep: step)
             first.player.next()
         }
-        let leaders = try #require(first.player.performance?.leaders)
+        let leaders = try #require(first.player.pacing?.leaders)
         let leader = try #require(first.player.clusterState.leader?.id)
         var again = try Presented(script, seed: seed + 100, from: 2, leaders: leaders)
         again.play(untilStep: 2)
@@ -115,8 +115,8 @@ private struct Presented {
 
     init(_ script: String, seed: UInt64 = 7, from step: Int = 1, leaders: [Int: NodeID] = [:]) throws {
         cluster = SimulatedCluster(.init(nodes: 5, seed: seed, latency: .milliseconds(10) ... .milliseconds(30)))
-        let performance = Performance(pace: Performance.defaultPace, from: step, leaders: leaders)
-        player = Player(try Script(parsing: script, nodes: nil), performance: performance)
+        let pacing = PlayerPacing(pace: PlayerPacing.defaultPace, from: step, leaders: leaders)
+        player = Player(try Script(parsing: script, nodes: nil), pacing: pacing)
     }
 
     /// Advances the time by at most `length`.
@@ -132,7 +132,7 @@ private struct Presented {
     /// Plays until the step waits for the presenter and the clock is frozen.
     mutating func play(untilStep step: Int) {
         for _ in 0..<100_000 {
-            if player.performance?.slides.count == step, player.work == nil, player.clusterState.rate == 0 { return }
+            if player.pacing?.slides.count == step, player.work == nil, player.clusterState.rate == 0 { return }
             advance(for: .milliseconds(50))
         }
         Issue.record("step \(step) never came")

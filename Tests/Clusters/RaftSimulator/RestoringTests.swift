@@ -65,7 +65,7 @@ struct RestoringTests {
         let script = try lesson.script()
         let cluster = SimulatedCluster(
             .init(nodes: script.nodes ?? 5, seed: 3, latency: .milliseconds(10) ... .milliseconds(30)))
-        var player = Player(script, performance: Performance(pace: nil))
+        var player = Player(script, pacing: PlayerPacing(pace: nil))
         var steps = 0
         while true {
             player.handle(cluster.takeEvents())

@@ -1,4 +1,5 @@
 import ClusterControl
+import CommandLineIO
 import Dispatch
 import Effort
 import KeyValue
@@ -11,13 +12,12 @@ import RaftReplica
 import RaftStorage
 import RaftTransport
 import Script
-import CommandLineIO
 import Synchronization
-import TestSupport
 import Testing
+import TestSupport
 
-@testable import StandaloneNode
 @testable import RealNode
+@testable import StandaloneNode
 
 /// Nodes that know only each other's addresses, like nodes in separate processes.
 @Suite(.ownThreads, .serialized, .timeLimit(.minutes(2)))

@@ -9,7 +9,7 @@ import Testing
 struct AnswerTests {
     /// Calls between five servers.
     private struct Lab {
-        private var recording = Recording(servers: 5)
+        private var recording = RecordedCalls(servers: 5)
         private var candidates: Set<[Int]> = []
 
         mutating func add(_ from: Int, _ to: Int, _ method: String, _ args: String, _ reply: String?) {

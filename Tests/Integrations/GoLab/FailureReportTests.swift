@@ -7,7 +7,7 @@ import Testing
 
 /// Each server's last state in a failed test, and what the test's own words refer to.
 struct FailureReportTests {
-    private var recording = Recording(servers: 3)
+    private var recording = RecordedCalls(servers: 3)
 
     private mutating func vote(_ from: Int, _ to: Int, term: Int, granted: Bool = true) {
         recording.call(

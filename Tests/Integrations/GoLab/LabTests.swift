@@ -10,7 +10,7 @@ import Testing
 /// Recorded calls of a lab, and the events and findings that follow from them.
 struct LabTests {
     private static func vote(
-        _ from: Int, _ to: Int, term: Int, granted: Bool = true, in recording: inout Recording
+        _ from: Int, _ to: Int, term: Int, granted: Bool = true, in recording: inout RecordedCalls
     ) {
         recording.call(
             from, to, "Raft.RequestVote", #"{"Term":\#(term),"CandidateId":"any","LastLogIndex":0,"LastLogTerm":0}"#,
@@ -18,7 +18,7 @@ struct LabTests {
     }
 
     private static func append(
-        _ from: Int, _ to: Int, term: Int, entries: String = "[]", in recording: inout Recording
+        _ from: Int, _ to: Int, term: Int, entries: String = "[]", in recording: inout RecordedCalls
     ) {
         recording.call(from, to, "Raft.AppendEntries", request(term, entries), #"{"term":\#(term),"success":true}"#)
     }
@@ -29,7 +29,7 @@ struct LabTests {
 
     @Test("roles, votes, terms and logs follow from the calls, however a program names its fields and nodes")
     func derived() throws {
-        var recording = Recording(servers: 3)
+        var recording = RecordedCalls(servers: 3)
         Self.vote(2, 1, term: 1, in: &recording)
         let entries = #"[{"Term":1,"Command":7},{"Term":1,"Command":{"Op":"Put","Key":"a b"}}]"#
         Self.append(2, 1, term: 1, entries: entries, in: &recording)
@@ -45,7 +45,7 @@ struct LabTests {
 
     @Test("two votes of a node in a term are a finding, with both messages as its proof")
     func twoVotes() throws {
-        var recording = Recording(servers: 3)
+        var recording = RecordedCalls(servers: 3)
         Self.vote(0, 1, term: 4, in: &recording)
         // A vote that the node refuses, or a second answer to the same candidate, is none.
         Self.vote(2, 1, term: 4, granted: false, in: &recording)
@@ -73,7 +73,7 @@ struct LabTests {
 
     @Test("two leaders of a term are a finding")
     func twoLeaders() throws {
-        var recording = Recording(servers: 3)
+        var recording = RecordedCalls(servers: 3)
         Self.vote(0, 1, term: 3, in: &recording)
         Self.vote(2, 0, term: 3, granted: false, in: &recording)
         Self.append(0, 1, term: 3, in: &recording)
@@ -85,7 +85,7 @@ struct LabTests {
     func late() throws {
         let (one, two) = (#"[{"Term":1,"Command":1}]"#, #"[{"Term":2,"Command":2}]"#)
         for crashes in [false, true] {
-            var recording = Recording(servers: 5)
+            var recording = RecordedCalls(servers: 5)
             for voter in [1, 3] { Self.vote(0, voter, term: 1, in: &recording) }
             let old = recording.ask(over: recording.end(0, 1), "Raft.AppendEntries", Self.request(1, one))
             // A node has what it had after a crash. Else, the answer to the leader of term 1 arrives last.
@@ -104,7 +104,7 @@ struct LabTests {
     @Test("a stopped server that runs on accuses nobody, also if its ends are connected again")
     func stray() throws {
         for isHeard in [false, true] {
-            var recording = Recording(servers: 3)
+            var recording = RecordedCalls(servers: 3)
             let (old, one, two) = (recording.end(1, 2), recording.end(0, 1), recording.end(0, 2))
             recording.enable(old, false)
             recording.stop(1)
@@ -128,7 +128,7 @@ struct LabTests {
 
     @Test("a stopped server that is elected makes the rules about leaders void, and the verdict says so")
     func strayLeader() throws {
-        var recording = Recording(servers: 3)
+        var recording = RecordedCalls(servers: 3)
         let old = recording.end(1, 2)
         recording.stop(1)
         _ = recording.ask(over: old, "Raft.AppendEntries", Self.request(5))
@@ -138,7 +138,7 @@ struct LabTests {
         recording.test.forEachEvent { audit.check($0.kind, sequence: $0.sequence) }
         #expect(audit.findings.isEmpty && audit.safety.gaps.count == 1)
         // Its last messages in the term that it had led before are nothing new.
-        var known = Recording(servers: 3)
+        var known = RecordedCalls(servers: 3)
         Self.vote(1, 2, term: 5, in: &known)
         Self.append(1, 2, term: 5, in: &known)
         let end = known.end(1, 2)
@@ -150,7 +150,7 @@ struct LabTests {
 
     @Test("lines that are cut off, calls of clients and ends of other servers change nothing")
     func others() throws {
-        var recording = Recording(servers: 3)
+        var recording = RecordedCalls(servers: 3)
         recording.add(#""made":"c","by":2"#)
         recording.add(#""end":"c","server":1"#)
         recording.answer(recording.ask(over: "c", "KV.Get", #"{"Key":"x","Term":1}"#), #"{"Value":"1"}"#)
@@ -162,7 +162,7 @@ struct LabTests {
 
     @Test("each group of servers has its own events")
     func groups() {
-        var recording = Recording(servers: 5)
+        var recording = RecordedCalls(servers: 5)
         Self.vote(0, 1, term: 1, in: &recording)
         for server in 3...4 { Self.vote(2, server, term: 1, in: &recording) }
         let test = recording.test
@@ -222,7 +222,7 @@ struct LabTests {
     @Test("an entry that was never sent is older than the recording only if its term's election is missing")
     func unsentEntry() {
         for wasElected in [false, true] {
-            var recording = Recording(servers: 3)
+            var recording = RecordedCalls(servers: 3)
             if wasElected { Self.vote(0, 1, term: 1, in: &recording) }
             recording.call(0, 1, "Raft.RequestVote", #"{"Term":2,"LastLogIndex":1,"LastLogTerm":1}"#, nil)
             #expect(recording.test.forEachEvent { _ in }.isEmpty == wasElected)
@@ -231,7 +231,7 @@ struct LabTests {
 
     @Test("a trace has all entries of a message that is repeated")
     func trace() throws {
-        var recording = Recording(servers: 3)
+        var recording = RecordedCalls(servers: 3)
         let entries = #"[{"Term":1,"Command":7},{"Term":1,"Command":"a\"b"}]"#
         for follower in [1, 2] { Self.append(0, follower, term: 1, entries: entries, in: &recording) }
         var encoder = TraceEncoder(cachesEntries: true)
@@ -244,7 +244,7 @@ struct LabTests {
 
     @Test("of several Boolean fields, one that has never said yes isn't taken for a refusal")
     func severalFlags() {
-        var recording = Recording(servers: 3)
+        var recording = RecordedCalls(servers: 3)
         recording.call(0, 1, "Raft.RequestVote", #"{"Term":1}"#, #"{"Term":1,"Fine":true,"TrialVote":false}"#)
         Self.append(0, 1, term: 1, in: &recording)
         #expect(recording.test.finding == nil && recording.test.forEachEvent { _ in }.count == 1)
@@ -254,7 +254,7 @@ struct LabTests {
         "logs aren't checked after an entry whose own index doesn't fit its place, unless that field is never set",
         arguments: [([1, 2, 3], true), ([0, 1, 2], true), ([0, 0, 0], true), ([1, 2, 1], false)])
     func ownIndices(indices: [Int], areChecked: Bool) {
-        var recording = Recording(servers: 3)
+        var recording = RecordedCalls(servers: 3)
         let entries = zip([1, 1, 2], indices).map { #"{"Term":\#($0),"Index":\#($1),"Command":7}"# }
         Self.vote(0, 1, term: 2, in: &recording)
         for count in 1...3 {

@@ -6,7 +6,7 @@ import Testing
 
 /// What is said about a test that has failed without a broken rule.
 struct LastMomentsTests {
-    private static func sentences(_ recording: Recording, until second: Int64 = 60) -> [String] {
+    private static func sentences(_ recording: RecordedCalls, until second: Int64 = 60) -> [String] {
         var recording = recording
         recording.wait(until: second)
         recording.add(#""end":"other","server":0"#)
@@ -14,7 +14,7 @@ struct LastMomentsTests {
             .sentences
     }
 
-    private static func elect(_ node: Int, term: Int, granted: Bool? = true, in recording: inout Recording) {
+    private static func elect(_ node: Int, term: Int, granted: Bool? = true, in recording: inout RecordedCalls) {
         for voter in 0..<3 where voter != node {
             recording.call(
                 node, voter, "Raft.RequestVote", #"{"Term":\#(term),"LastLogIndex":0,"LastLogTerm":0}"#,
@@ -23,7 +23,7 @@ struct LastMomentsTests {
     }
 
     private static func append(
-        _ from: Int, _ to: Int, entries: Int, commit: Int = 0, _ reply: String?, in recording: inout Recording
+        _ from: Int, _ to: Int, entries: Int, commit: Int = 0, _ reply: String?, in recording: inout RecordedCalls
     ) {
         let list = Array(repeating: #"{"Term":1,"Command":7}"#, count: entries).joined(separator: ",")
         recording.call(
@@ -35,7 +35,7 @@ struct LastMomentsTests {
 
     @Test("elections without a winner are counted, with their votes")
     func leaderless() throws {
-        var recording = Recording(servers: 3)
+        var recording = RecordedCalls(servers: 3)
         Self.elect(0, term: 1, granted: false, in: &recording)
         Self.elect(1, term: 2, granted: nil, in: &recording)
         let sentence = try #require(Self.sentences(recording).first)
@@ -44,7 +44,7 @@ struct LastMomentsTests {
 
     @Test("a leader that doesn't commit what a majority has, or sends no entry, is named")
     func uncommitted() throws {
-        var recording = Recording(servers: 3)
+        var recording = RecordedCalls(servers: 3)
         Self.elect(0, term: 1, in: &recording)
         var idle = recording
         Self.append(0, 1, entries: 1, Self.yes, in: &recording)
@@ -61,7 +61,7 @@ struct LastMomentsTests {
 
     @Test("a node that answers nothing any more, or in an earlier term, is named")
     func answers() {
-        var recording = Recording(servers: 3)
+        var recording = RecordedCalls(servers: 3)
         Self.elect(0, term: 5, granted: nil, in: &recording)
         recording.call(0, 1, "Raft.RequestVote", #"{"Term":5,"LastLogIndex":0}"#, #"{"Term":4,"VoteGranted":false}"#)
         #expect(Self.sentences(recording).contains("n2 answered a request of term 5 in term 4"))
@@ -75,7 +75,7 @@ struct LastMomentsTests {
     @Test("a failed test opens before it has stopped its nodes")
     func lastMoment() throws {
         for stops in [true, false] {
-            var recording = Recording(servers: 3)
+            var recording = RecordedCalls(servers: 3)
             Self.elect(0, term: 1, in: &recording)
             if stops { for server in 0..<3 { recording.stop(server) } }
             let lines = ["a_test.go:7: why", "--- FAIL: TestX"].map { TestLine(at: 1_000_000, text: $0) }
@@ -84,12 +84,12 @@ struct LastMomentsTests {
             let state = events.filter { $0.sequence <= moment.sequence }.reduce(into: ClusterState()) { $0.apply($1) }
             #expect(state.nodes.count(where: \.isRunning) == 3)
         }
-        #expect(Recording(servers: 3).test.events().lastMoment == nil)
+        #expect(RecordedCalls(servers: 3).test.events().lastMoment == nil)
     }
 
     @Test("the messages between the stops of a test's nodes aren't its last moments")
     func slowShutdown() throws {
-        var recording = Recording(servers: 3)
+        var recording = RecordedCalls(servers: 3)
         Self.elect(0, term: 1, in: &recording)
         Self.append(0, 1, entries: 1, Self.yes, in: &recording)
         for server in 0..<3 {
@@ -105,7 +105,7 @@ struct LastMomentsTests {
 
     @Test("the silence after the last message counts, unless messages weren't understood")
     func silence() {
-        var recording = Recording(servers: 3)
+        var recording = RecordedCalls(servers: 3)
         Self.elect(0, term: 1, in: &recording)
         let failure = [TestLine(at: 9_000_000_000, text: "--- FAIL: TestX")]
         #expect(recording.test(printed: failure).failure().sentences.first?.hasPrefix("no node has led") == true)

@@ -1,5 +1,5 @@
-import TestSupport
 import Testing
+import TestSupport
 
 @testable import OutsideView
 
@@ -10,7 +10,7 @@ struct ReleasedDialectTests {
         let dialect = try DialectCorrections(parsing: Released.fourth.text("printed.dialect"))
         let kinds: [String: RequestKind?] = ["request_vote": .vote, "append_entries": .append]
         #expect(dialect.kinds == kinds)
-        let fields: [String: MessageForm.Meaning?] = [
+        let fields: [String: MessageSchema.Meaning?] = [
             "type": nil, "term": .term, "leader_id": nil, "prev_log_index": .previousIndex,
             "prev_log_term": .previousTerm, "entries": .entries, "leader_commit": .commit, "msg_id": nil,
         ]
@@ -22,7 +22,7 @@ struct ReleasedDialectTests {
         let dialect = try DialectCorrections(parsing: Released.fourth.text("corrections.dialect"))
         let kinds: [String: RequestKind?] = ["install": .snapshot, "my ping": nil]
         #expect(dialect.kinds == kinds)
-        let fields: [String: MessageForm.Meaning?] = ["refused": .refusal, "match": .index]
+        let fields: [String: MessageSchema.Meaning?] = ["refused": .refusal, "match": .index]
         #expect(dialect.meanings["reply"] == fields)
         #expect(dialect.yes == [AnswerSigns.Sign(type: "granted")])
         #expect(dialect.origins[.previousIndex] == -1)

@@ -2,8 +2,8 @@ import Effort
 import Foundation
 import Lessons
 import Script
-import TestSupport
 import Testing
+import TestSupport
 
 @testable import Program
 
@@ -18,7 +18,7 @@ struct CommandLineTests {
 
     @Test("the program's version is the changelog's latest")
     func version() throws {
-        let changes = try String(contentsOf: Page.root.appending(path: "CHANGELOG.md"), encoding: .utf8)
+        let changes = try String(contentsOf: ManualPage.root.appending(path: "CHANGELOG.md"), encoding: .utf8)
         let latest = try #require(changes.firstMatch(of: /\n## (\d[^ \n]+)/))
         #expect(try Program.run(["--version"]).output == "raft-tui \(latest.1)\n")
     }

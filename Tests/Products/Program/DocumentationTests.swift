@@ -4,22 +4,22 @@ import Exam
 import Foundation
 import ProgramCluster
 import Script
-import TestSupport
 import Testing
+import TestSupport
 
 @testable import Program
 
 /// Checks the links, commands and tables of the documentation.
 @Suite(.serialized, .timeLimit(.minutes(10)))
 struct DocumentationTests {
-    @Test("every link within the repository leads to an existing file and heading", arguments: Page.all)
-    func links(page: Page) throws {
+    @Test("every link within the repository leads to an existing file and heading", arguments: ManualPage.all)
+    func links(page: ManualPage) throws {
         for match in page.prose.matches(of: /\]\(([^)\s]+)\)/) where !match.1.contains("://") {
             let parts = match.1.split(separator: "#", maxSplits: 1, omittingEmptySubsequences: false)
             let target = parts[0].isEmpty ? page.file : page.file.deletingLastPathComponent().appending(path: parts[0])
             #expect(FileManager.default.fileExists(atPath: target.path), "\(page): \(match.1) leads nowhere")
             guard parts.count == 2 else { continue }
-            let anchors = try Page(target.standardized).anchors
+            let anchors = try ManualPage(target.standardized).anchors
             #expect(anchors.contains(String(parts[1])), "\(page): \(match.1) names no heading")
         }
     }
@@ -27,21 +27,21 @@ struct DocumentationTests {
     @Test("the manual's index leads to every page, and the README to the index")
     func index() throws {
         let folder = "assets/docs/"
-        let index = try Page(Page.root.appending(path: folder + "README.md"))
-        for page in Page.all where page.description.hasPrefix(folder) && page.description != index.description {
+        let index = try ManualPage(ManualPage.root.appending(path: folder + "README.md"))
+        for page in ManualPage.all where page.description.hasPrefix(folder) && page.description != index.description {
             #expect(index.prose.contains("](\(page.description.dropFirst(folder.count)))"), "\(page)")
         }
-        #expect(try Page(Page.root.appending(path: "README.md")).prose.contains("](\(index))"))
+        #expect(try ManualPage(ManualPage.root.appending(path: "README.md")).prose.contains("](\(index))"))
     }
 
     @Test("the manual lists exactly the exam's scenarios")
     func scenarios() throws {
-        let page = try Page(Page.root.appending(path: "assets/docs/reference/exam.md"))
+        let page = try ManualPage(ManualPage.root.appending(path: "assets/docs/reference/exam.md"))
         #expect(page.text.matches(of: /(?m)^\| `([a-z-]+)` \| [A-Z]/).map { String($0.1) } == Mistake.names)
     }
 
-    @Test("the tables, screens and output in a page are the program's own", .long, arguments: Page.all)
-    func generatedParts(page: Page) throws {
+    @Test("the tables, screens and output in a page are the program's own", .long, arguments: ManualPage.all)
+    func generatedParts(page: ManualPage) throws {
         let text = try page.regenerated()
         guard text != page.text else { return }
         if ProcessInfo.processInfo.environment["UPDATE_GOLDENS"] != nil {
@@ -51,13 +51,13 @@ struct DocumentationTests {
         }
     }
 
-    @Test("every command line in a page works, or can at least be parsed", .long, arguments: Page.all)
-    func commands(page: Page) throws {
+    @Test("every command line in a page works, or can at least be parsed", .long, arguments: ManualPage.all)
+    func commands(page: ManualPage) throws {
         let directory = try page.readersDirectory()
         for line in page.commandLines {
             if line.hasPrefix("make ") {
                 let words =
-                    ["make", "-n", "-C", Page.root.path] + line.split(separator: " ").dropFirst().map(String.init)
+                    ["make", "-n", "-C", ManualPage.root.path] + line.split(separator: " ").dropFirst().map(String.init)
                 let ending = try Program.command(words)
                 #expect(ending.status == 0, "\(page): \(line): \(ending.errors)")
             }
@@ -67,26 +67,28 @@ struct DocumentationTests {
             for arguments in calls {
                 #expect(throws: Never.self, "\(page): \(line)") { _ = try RaftTUI.parseAsRoot(arguments) }
             }
-            guard line.hasPrefix("printf ") || !calls.isEmpty, calls.allSatisfy(Page.isQuick) else { continue }
-            let ending = try Program.command(Page.shell(line, in: directory))
+            guard line.hasPrefix("printf ") || !calls.isEmpty, calls.allSatisfy(ManualPage.isQuick) else { continue }
+            let ending = try Program.command(ManualPage.shell(line, in: directory))
             #expect(ending.status == 0, "\(page): \(line): \(ending.output)\(ending.errors)")
         }
     }
 }
 
 /// A page of the documentation.
-struct Page: CustomTestStringConvertible, CustomStringConvertible {
+struct ManualPage: CustomTestStringConvertible, CustomStringConvertible {
     static let root = URL(filePath: #filePath).appending(path: "../../../..").standardized
 
     /// The pages in the repository.
-    static let all: [Page] = {
+    static let all: [ManualPage] = {
         let top = ((try? FileManager.default.contentsOfDirectory(atPath: root.path)) ?? []).filter {
             !$0.hasPrefix(".")
         }
         let inner = top.flatMap { folder in
             (FileManager.default.subpaths(atPath: root.appending(path: folder).path) ?? []).map { "\(folder)/\($0)" }
         }
-        return (top + inner).filter { $0.hasSuffix(".md") }.sorted().compactMap { try? Page(root.appending(path: $0)) }
+        return (top + inner).filter { $0.hasSuffix(".md") }.sorted().compactMap {
+            try? ManualPage(root.appending(path: $0))
+        }
     }()
 
     let file: URL
@@ -97,7 +99,7 @@ struct Page: CustomTestStringConvertible, CustomStringConvertible {
         text = try String(contentsOf: file, encoding: .utf8)
     }
 
-    var description: String { file.path.replacing(Page.root.path + "/", with: "") }
+    var description: String { file.path.replacing(ManualPage.root.path + "/", with: "") }
     var testDescription: String { description }
 
     /// The text without code.

@@ -1,8 +1,8 @@
 import Effort
 import Foundation
 import Platform
-import TestSupport
 import Testing
+import TestSupport
 
 /// Runs the Makefile and its scripts in a checkout without a build.
 @Suite(.timeLimit(.minutes(10)))
@@ -17,7 +17,7 @@ struct MakefileTests {
     /// Runs a script in the checkout. `$1` is the real checkout, and `$2` is the program with these tests.
     private func shell(_ script: String) throws -> Program.Ending {
         try Program.command(
-            ["bash", "-c", "cd \"$0\"\n" + script, checkout.path, Page.root.path, System.programPath ?? ""],
+            ["bash", "-c", "cd \"$0\"\n" + script, checkout.path, ManualPage.root.path, System.programPath ?? ""],
             environment: ["RAFT_TUI_STRICT": "", "MAKEFLAGS": "", "PROGRESS_SECONDS": "0"])
     }
 

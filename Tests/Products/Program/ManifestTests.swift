@@ -1,7 +1,7 @@
 import Effort
 import Foundation
-import TestSupport
 import Testing
+import TestSupport
 
 /// The targets that SwiftPM finds in Package.swift.
 @Suite(.long, .timeLimit(.minutes(10)))
@@ -31,7 +31,8 @@ struct ManifestTests {
 
     @Test("each package that the page compiles has an exact version, so that no later release can break the page")
     func pinnedForPage() throws {
-        let script = try String(contentsOfFile: Page.root.path + "/Sources/Products/WebPage/build.mjs", encoding: .utf8)
+        let script = try String(
+            contentsOfFile: ManualPage.root.path + "/Sources/Products/WebPage/build.mjs", encoding: .utf8)
         let repositories = try manifest().dependencies.flatMap(\.sourceControl)
         let compiled = repositories.filter { script.contains("checkouts/\($0.identity)") }
         #expect(!compiled.isEmpty && compiled.allSatisfy { $0.requirement.exact != nil })
@@ -44,7 +45,7 @@ struct ManifestTests {
             "${swift[@]}" package --scratch-path "$1" dump-package
             """
         let environment = ["env", "-u", "RAFT_TUI_BENCHMARKS", "-u", "RAFT_TUI_MODULE"] + variables
-        let ending = try Program.command(environment + ["bash", "-c", script, Page.root.path, scratch.path])
+        let ending = try Program.command(environment + ["bash", "-c", script, ManualPage.root.path, scratch.path])
         try #require(ending.status == 0, "\(ending.errors)")
         return try JSONDecoder().decode(Manifest.self, from: Data(ending.output.utf8))
     }
@@ -53,7 +54,10 @@ struct ManifestTests {
     func plain() throws {
         let manifest = try manifest()
         let folders = try Program.command(
-            ["sh", "-c", #"cd "$0"; grep -rlE '^ *@Test' --include='*.swift' Tests | cut -d / -f 3"#, Page.root.path])
+            [
+                "sh", "-c", #"cd "$0"; grep -rlE '^ *@Test' --include='*.swift' Tests | cut -d / -f 3"#,
+                ManualPage.root.path,
+            ])
         let tests = Set(folders.output.split(separator: "\n").map { "\($0)Tests" })
         #expect(manifest.names(ofType: "executable") == ["raft-tui"])
         #expect(tests.contains("ProgramTests") && Set(manifest.names(ofType: "test")) == tests)
@@ -66,7 +70,7 @@ struct ManifestTests {
 
     @Test("the optimized build has every program that make bench runs")
     func benchmarks() throws {
-        let script = try String(contentsOf: Page.root.appending(path: "Tests/Benchmarks/all.sh"), encoding: .utf8)
+        let script = try String(contentsOf: ManualPage.root.appending(path: "Tests/Benchmarks/all.sh"), encoding: .utf8)
         let used = script.matches(of: /release\/([a-z-]+)/).map { String($0.1) }
         let programs = try manifest(with: "RAFT_TUI_BENCHMARKS=1").names(ofType: "executable")
         #expect(Set(programs) == Set(used + ["raft-tui"]))

@@ -1,7 +1,7 @@
 import Effort
 import Foundation
-import TestSupport
 import Testing
+import TestSupport
 
 /// Scripts whose faults or writes didn't happen.
 @Suite(.timeLimit(.minutes(10)))
@@ -54,7 +54,7 @@ struct MissedEffectsTests {
 
     @Test("the Mac's workflow fails if its write does", .long)
     func workflow() throws {
-        let text = try String(contentsOfFile: Page.root.path + "/.github/workflows/checks.yml", encoding: .utf8)
+        let text = try String(contentsOfFile: ManualPage.root.path + "/.github/workflows/checks.yml", encoding: .utf8)
         let step = try #require(text.firstMatch(of: /run: (.*) \| \.build\/release\/raft-tui (.*)/))
         for (before, status) in [("", 0), ("kill all", 1)] as [(String, Int32)] {
             let line = "{ echo '\(before)'; \(step.1); } | \"$0\" \(step.2)"

@@ -11,7 +11,7 @@ struct ModuleTests {
         var imports: [String]
     }
 
-    private static let root = Page.root
+    private static let root = ManualPage.root
 
     private static let allSources: Result<[Source], any Error> = Result { try readSources() }
 
@@ -76,7 +76,7 @@ struct ModuleTests {
     func diagram() throws {
         let package = try String(contentsOf: Self.root.appending(path: "Package.swift"), encoding: .utf8)
         let layers = package.matches(of: /(?m)^    "(\w+)": \[$((?s).*?)^    \],$/)
-        let page = try Page(Self.root.appending(path: "assets/docs/contributors/architecture.md"))
+        let page = try ManualPage(Self.root.appending(path: "assets/docs/contributors/architecture.md"))
         let diagram = try #require(page.text.firstMatch(of: /```mermaid\n((?s).*?)```/)).1
         let boxes = diagram.replacing("<br/>", with: " ").matches(of: /\["(\w+): (.*)"\]/).reversed()
         #expect(layers.count > 3)

@@ -1,11 +1,11 @@
+import CommandLineIO
 import Effort
 import Foundation
 import Homework
 import PageLinks
 import Script
-import CommandLineIO
-import TestSupport
 import Testing
+import TestSupport
 
 @testable import Grading
 @testable import Program

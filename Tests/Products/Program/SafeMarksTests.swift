@@ -1,10 +1,10 @@
+import CommandLineIO
 import Effort
 import Foundation
 import Homework
 import Script
-import CommandLineIO
-import TestSupport
 import Testing
+import TestSupport
 
 @testable import Grading
 

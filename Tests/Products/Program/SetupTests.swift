@@ -1,7 +1,7 @@
 import Effort
 import Foundation
-import TestSupport
 import Testing
+import TestSupport
 
 /// Runs the setup on a pretended computer, whose compiler, sudo and package manager are small scripts.
 @Suite(.timeLimit(.minutes(10)))
@@ -14,7 +14,7 @@ struct SetupTests {
             cd "$1"; ln -s "$2/assets" .; touch calls
             for tool in bash sh env dirname readlink mkdir rm grep sort tail; do ln -s "$(command -v $tool)" .; done
             """
-        #expect(try Program.command(["sh", "-ec", links, "-", computer.path, Page.root.path]).status == 0)
+        #expect(try Program.command(["sh", "-ec", links, "-", computer.path, ManualPage.root.path]).status == 0)
         try pretend("uname", "echo Linux")
         try pretend("id", "echo 1000")
         try pretend("swift", "echo Swift version 6.4.1")

@@ -27,21 +27,21 @@ enum StartTables {
         let board = try Board(parsing: "1,2 1 1")
         let typed = try Script(startingWith: board, after: DashboardOptions.parse([]).boardSetup)
         let task = try #require(Course.item(named: "two-down")?.task)
-        var server = Start()
+        var server = StartState()
         let timing = try TimingOptions.parse([])
         server.settings.timing.electionTimeout = timing.electionTimeout.range
-        let presented = Start(addedLatency: ClusterTiming.standard.latency)
-        let starts: KeyValuePairs<String, Start> = [
-            "`raft-tui`, and Play in a browser": try Start(dashboard: []),
-            "`raft-tui --no-paper`": try Start(dashboard: ["--no-paper"]),
-            "`raft-tui --speed 1`": try Start(dashboard: ["--speed", "1"]),
-            "`raft-tui` with `--http` or `--plain`": try Start(dashboard: ["--plain"]),
+        let presented = StartState(addedLatency: ClusterTiming.standard.latency)
+        let starts: KeyValuePairs<String, StartState> = [
+            "`raft-tui`, and Play in a browser": try StartState(dashboard: []),
+            "`raft-tui --no-paper`": try StartState(dashboard: ["--no-paper"]),
+            "`raft-tui --speed 1`": try StartState(dashboard: ["--speed", "1"]),
+            "`raft-tui` with `--http` or `--plain`": try StartState(dashboard: ["--plain"]),
             "a lesson, and `play`": presented,
-            "`run` and `grade`": Start(),
-            "a task on the screen": try Start().after(
+            "`run` and `grade`": StartState(),
+            "a task on the screen": try StartState().after(
                 Script(parsing: Assignment(task, named: "two-down").firstText, nodes: nil).statements),
             "`futures` in the dashboard": presented.after(typed.statements),
-            "`futures` in a script": try Start().after(Script(parsing: board.line, nodes: nil).statements),
+            "`futures` in a script": try StartState().after(Script(parsing: board.line, nodes: nil).statements),
             "`node`": server,
         ]
         return table(
@@ -55,13 +55,13 @@ enum StartTables {
 }
 
 /// The state in which a cluster starts.
-private struct Start {
+private struct StartState {
     var settings = Settings()
     var addedLatency: ClosedRange<Interval>?
     var holdsTimers = false
 
     /// The state after the lines that prepare a cluster.
-    func after(_ statements: [Statement]) -> Start {
+    func after(_ statements: [Statement]) -> StartState {
         var start = self
         for case .command(let command) in statements.map(\.kind) {
             switch command {
@@ -91,7 +91,7 @@ private struct Start {
     }
 }
 
-extension Start {
+extension StartState {
     init(dashboard arguments: [String]) throws {
         let options = try DashboardOptions.parse(arguments)
         self.init(settings: options.freeSettings, addedLatency: options.freeTiming.latency)

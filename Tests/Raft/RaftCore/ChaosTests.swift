@@ -10,7 +10,7 @@ struct ChaosTests {
         arguments: Effort.sample(of: 0..<8))
     func safety(batch: UInt64) throws {
         for seed in (batch * 25)..<(batch * 25 + 25) {
-            var world = World(seed: seed)
+            var world = ChaoticCluster(seed: seed)
             for _ in 0..<500 {
                 world.act()
                 if let broken = world.broken {
@@ -25,7 +25,7 @@ struct ChaosTests {
     @Test("after the faults end, the cluster elects a leader and commits", arguments: 0..<4)
     func liveness(batch: UInt64) {
         for seed in (batch * 10)..<(batch * 10 + 10) {
-            var world = World(seed: seed)
+            var world = ChaoticCluster(seed: seed)
             for _ in 0..<200 { world.act() }
             let isHealed = world.heals()
             #expect(isHealed, "seed \(seed)")
@@ -46,7 +46,7 @@ struct ChaosTests {
         ]
         let seeds: [UInt64] = known[rule, default: []] + Array(0..<1_500)
         let isFound = seeds.contains { seed in
-            var world = World(seed: seed, rules: .all(without: rule))
+            var world = ChaoticCluster(seed: seed, rules: .all(without: rule))
             return (0..<500).contains { _ in
                 world.act()
                 return world.broken != nil
@@ -57,8 +57,8 @@ struct ChaosTests {
 }
 
 /// A cluster with random faults.
-private struct World {
-    private var bench: Workbench
+private struct ChaoticCluster {
+    private var bench: TestCluster
     private var random: Generator
     /// A separate random stream for later additions, so that the other draws of each seed stay the same.
     private var later: Generator
@@ -91,7 +91,7 @@ private struct World {
             $0.limits.inflightMessagesMax = random.chance(0.5) ? 2 : 100
             $0.options.lease = isLeasing
         }
-        bench = Workbench(random.chance(0.5) ? 3 : 5, settings: settings)
+        bench = TestCluster(random.chance(0.5) ? 3 : 5, settings: settings)
         bench.syncsAtOnce = false
         let mixes: [[UInt64]] = [
             [60, 120], [10, 40], [1, 5, 15], [1, 10], [1, 5], [0, 1, 8], [0, 1, 3], [0, 2],

@@ -6,7 +6,7 @@ struct CommitTests {
     @Test("Figure 8: an entry of an earlier term isn't committed by counting copies, and can be replaced")
     func figure8() {
         // S1 was leader in term 2, S5 in term 3; S1 leads again in term 4 and replicates its entry of term 2 further.
-        var bench = Workbench(
+        var bench = TestCluster(
             5, settings: Settings { $0.options.noop = false },
             disks: [
                 n1: .init(term: 3, terms: [1, 2]), n2: .init(term: 3, terms: [1, 2]), n3: .init(term: 3, terms: [1]),
@@ -31,7 +31,7 @@ struct CommitTests {
 
     @Test("committing an entry of the leader's own term commits all earlier entries")
     func indirectly() {
-        var bench = Workbench(
+        var bench = TestCluster(
             3,
             disks: [n1: .init(term: 2, terms: [1, 2]), n2: .init(term: 2, terms: [1]), n3: .init(term: 2, terms: [1])]
         )
@@ -42,7 +42,7 @@ struct CommitTests {
 
     @Test("without the rule to commit only its own term, a leader commits an earlier term's entry by counting copies")
     func ownTermOff() {
-        var bench = Workbench(
+        var bench = TestCluster(
             3,
             settings: Settings {
                 $0.options.noop = false
@@ -55,7 +55,7 @@ struct CommitTests {
 
     @Test("without the majority rule a leader can commit alone")
     func majorityOff() {
-        var bench = Workbench(3, leader: n1, settings: Settings { $0.rules = .all(without: .majorityCommits) })
+        var bench = TestCluster(3, leader: n1, settings: Settings { $0.rules = .all(without: .majorityCommits) })
         bench.propose(on: n1)
         #expect(bench[n1].commitIndex == LogIndex(2), "the leader alone")
     }

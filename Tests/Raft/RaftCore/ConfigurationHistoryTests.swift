@@ -6,7 +6,7 @@ import Testing
 struct ConfigurationHistoryTests {
     @Test("a snapshot includes the members as of its last entry, not those of a later change")
     func asOfItsIndex() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.change(removing: [n3])
         bench.dropWire()
         #expect(bench[n1].configuration.voters == [n1, n2])
@@ -18,7 +18,7 @@ struct ConfigurationHistoryTests {
 
     @Test("truncating a change restores the members in the snapshot")
     func truncatedToSnapshot() {
-        var bench = Workbench.led(4)
+        var bench = TestCluster.led(4)
         bench.settleChange(removing: [n4])
         bench.takeSnapshot(on: n1)
         bench.change(removing: [n3])
@@ -32,7 +32,7 @@ struct ConfigurationHistoryTests {
 
     @Test("a follower that installs a snapshot adopts its members, whatever its own log says")
     func installed() {
-        var bench = Workbench.led(4)
+        var bench = TestCluster.led(4)
         bench.crash(n3)
         bench.settleChange(removing: [n4])
         bench.propose(on: n1)
@@ -52,7 +52,7 @@ struct ConfigurationHistoryTests {
         "a restarted node has the members from its snapshot and from the entries after it",
         arguments: [0, 1, 2, 3, 100])
     func restarts(keeping count: Int) {
-        var bench = Workbench.led(5)
+        var bench = TestCluster.led(5)
         bench.settleChange(removing: [n5])
         bench.settleChange(removing: [n4])
         bench.propose(on: n1)
@@ -76,7 +76,7 @@ struct ConfigurationHistoryTests {
 
     @Test("the configuration at an index is that of the last change up to it")
     func asOf() {
-        var bench = Workbench.led(4)
+        var bench = TestCluster.led(4)
         bench.settleChange(removing: [n4])
         bench.propose(on: n1)
         bench.settle()
@@ -87,7 +87,7 @@ struct ConfigurationHistoryTests {
 
     @Test("a new node learns from the replicated log that it is a voter")
     func joins() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.takeSnapshot(on: n1)
         bench.start(n4)
         #expect(!bench[n4].configuration.contains(n4))

@@ -3,8 +3,8 @@ import Testing
 
 /// Paper Figure 2, persistent state; thesis §3.8, §10.2.1.
 struct DurabilityTests {
-    private func slowDisks(_ count: Int, _ change: (inout Settings) -> Void = { _ in }) -> Workbench {
-        var bench = Workbench(count, settings: Settings(change))
+    private func slowDisks(_ count: Int, _ change: (inout Settings) -> Void = { _ in }) -> TestCluster {
+        var bench = TestCluster(count, settings: Settings(change))
         bench.syncsAtOnce = false
         return bench
     }
@@ -37,13 +37,13 @@ struct DurabilityTests {
     }
 
     /// The lost disks that `node` has detected.
-    private func losses(_ bench: Workbench, on node: NodeID) -> [NodeID] {
+    private func losses(_ bench: TestCluster, on node: NodeID) -> [NodeID] {
         (bench.observations[node] ?? []).compactMap { if case .diskLost(let lost) = $0 { lost.peer } else { nil } }
     }
 
     @Test("a node whose disk was silently replaced halts, and no longer counts towards majorities")
     func lostDisk() {
-        var bench = Workbench.led(5)
+        var bench = TestCluster.led(5)
         bench.propose(on: n1)
         bench.deliver { [n1, n3].contains($0.from) && [n1, n3].contains($0.to) }
         let last = bench[n1].log.lastIndex
@@ -61,7 +61,7 @@ struct DurabilityTests {
 
     @Test("a node whose disk was silently replaced also halts when it receives a snapshot")
     func lostDiskBeforeSnapshot() {
-        var bench = Workbench.led(3, settings: Settings { $0.limits.inflightMessagesMax = 1 })
+        var bench = TestCluster.led(3, settings: Settings { $0.limits.inflightMessagesMax = 1 })
         bench.wipe(n3)
         for _ in 1...3 { bench.replicate(on: n1) }
         bench.takeSnapshot(on: n1)
@@ -78,7 +78,7 @@ struct DurabilityTests {
 
     @Test("a node that gets its old disk back counts towards majorities again")
     func foundDisk() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         let disk = bench.disks[n3]
         bench.wipe(n3)
         bench.start(n3)
@@ -95,7 +95,7 @@ struct DurabilityTests {
 
     @Test("a disk never holds a later term together with the vote of an earlier one")
     func voteOfItsTerm() {
-        var bench = Workbench(3, disks: [n2: .init(term: 3, vote: n1, terms: [])])
+        var bench = TestCluster(3, disks: [n2: .init(term: 3, vote: n1, terms: [])])
         bench.syncsAtOnce = false
         bench.inject(.appendEntries(), from: n3, to: n2, term: Term(5))
         bench.inject(.requestVote(ignoresLeader: true), from: n1, to: n2, term: Term(6))
@@ -270,7 +270,7 @@ struct DurabilityTests {
 
     @Test("stalled disks delay commits, but don't depose the leader")
     func stalledDisk() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         bench.syncsAtOnce = false
         bench.replicate(on: n1)
         for _ in 1...20 { bench.passDeadline(of: n1) }
@@ -283,7 +283,7 @@ struct DurabilityTests {
 
     @Test("a node with a wiped disk follows the leader, but has no vote and doesn't count towards majorities")
     func wiped() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         bench.wipe(n2)
         bench.crash(n3)
         bench.start(n2, incarnation: Incarnation(2))
@@ -300,7 +300,7 @@ struct DurabilityTests {
 
     @Test("without the rule to remember identities, a wiped node can vote twice in a term")
     func wipedOff() {
-        var bench = Workbench(3, settings: Settings { $0.rules = .all(without: .rememberIdentity) })
+        var bench = TestCluster(3, settings: Settings { $0.rules = .all(without: .rememberIdentity) })
         bench.step(.campaign, on: n1)
         bench.step(.campaign, on: n3)
         bench.deliverOnce { $0.from == n1 && $0.to == n2 }

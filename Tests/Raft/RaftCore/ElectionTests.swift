@@ -5,7 +5,7 @@ import Testing
 struct ElectionTests {
     @Test("nodes start as followers, with nothing committed")
     func start() {
-        let bench = Workbench(3, disks: [n1: .init(term: 4, terms: [1, 4])])
+        let bench = TestCluster(3, disks: [n1: .init(term: 4, terms: [1, 4])])
         #expect(bench[n1].role.name == .follower)
         #expect(bench[n1].currentTerm == Term(4))
         #expect(bench[n1].commitIndex == .zero)
@@ -14,7 +14,7 @@ struct ElectionTests {
 
     @Test("after an election timeout a follower asks for pre-votes, then for votes, and leads with a majority")
     func wholeElection() {
-        var bench = Workbench(3)
+        var bench = TestCluster(3)
         bench.reachDeadline(of: n1)
         #expect(bench[n1].role.name == .precandidate)
         #expect(bench[n1].currentTerm == .zero, "a pre-vote starts no term")
@@ -33,14 +33,14 @@ struct ElectionTests {
 
     @Test("a new leader first appends and commits an empty entry of its own term")
     func noop() {
-        let bench = Workbench(3, leader: n1)
+        let bench = TestCluster(3, leader: n1)
         #expect(bench[n1].log[LogIndex(1)] == Entry(term: Term(1), payload: .noop))
         #expect(bench[n1].commitIndex == LogIndex(1))
     }
 
     @Test("with the empty entry off, a new leader announces itself by heartbeats")
     func noNoop() {
-        let bench = Workbench(3, leader: n1, settings: Settings { $0.options.noop = false })
+        let bench = TestCluster(3, leader: n1, settings: Settings { $0.options.noop = false })
         #expect(bench[n1].lastIndex == 0)
         #expect(bench[n2].leader == n1)
         #expect(bench[n3].leader == n1)
@@ -48,7 +48,7 @@ struct ElectionTests {
 
     @Test("a lone voter elects itself at once, and commits only entries on its disk")
     func loneVoter() {
-        var bench = Workbench(1)
+        var bench = TestCluster(1)
         bench.syncsAtOnce = false
         #expect(bench[n1].deadline == .zero)
         bench.step(.deadline, on: n1)
@@ -63,7 +63,7 @@ struct ElectionTests {
 
     @Test("a lone voter that restarts elects itself at once, and commits its whole log")
     func loneVoterRestarts() {
-        var bench = Workbench(1)
+        var bench = TestCluster(1)
         bench.step(.deadline, on: n1)
         bench.propose(on: n1)
         bench.crash(n1)
@@ -79,7 +79,7 @@ struct ElectionTests {
 
     @Test("election timeouts are random and within their range")
     func randomised() {
-        var bench = Workbench(5)
+        var bench = TestCluster(5)
         let settings = Settings()
         var seen: Set<Interval> = []
         for _ in 0..<50 {
@@ -99,7 +99,7 @@ struct ElectionTests {
 
     @Test("a node votes for at most one candidate in a term: the first that asks")
     func oneVote() {
-        var bench = Workbench(3)
+        var bench = TestCluster(3)
         bench.step(.campaign, on: n1)
         bench.step(.campaign, on: n2)
         bench.deliverOnce { $0.from == n1 && $0.to == n3 }
@@ -112,7 +112,7 @@ struct ElectionTests {
 
     @Test("without the rule of one vote per term, two nodes can win the same term")
     func twoVotes() {
-        var bench = Workbench(3, settings: Settings { $0.rules = .all(without: .voteOncePerTerm) })
+        var bench = TestCluster(3, settings: Settings { $0.rules = .all(without: .voteOncePerTerm) })
         bench.step(.campaign, on: n1)
         bench.step(.campaign, on: n2)
         bench.deliverOnce { $0.isVoteRequest && $0.to == n3 }
@@ -124,7 +124,7 @@ struct ElectionTests {
 
     @Test("a voter grants its vote again if the same candidate asks again in the same term")
     func askedAgain() {
-        var bench = Workbench(3)
+        var bench = TestCluster(3)
         bench.step(.campaign, on: n1)
         let request = bench.takeWire().filter { $0.to == n3 }
         for _ in 1...2 {
@@ -135,7 +135,7 @@ struct ElectionTests {
 
     @Test("a candidate that steps down doesn't vote again in the same term")
     func keepsVote() {
-        var bench = Workbench(3)
+        var bench = TestCluster(3)
         bench.step(.campaign, on: n1)
         bench.dropWire()
         bench.inject(.appendEntries(), from: n2, to: n1, term: Term(1))
@@ -149,7 +149,7 @@ struct ElectionTests {
 
     @Test("a leader that steps down doesn't vote again in the same term")
     func leaderKeepsVote() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         while bench[n1].role.name == .leader {
             bench.reachDeadline(of: n1)
             bench.dropWire()
@@ -173,7 +173,7 @@ struct ElectionTests {
         ] as [(own: [UInt64], candidate: [UInt64], isGranted: Bool)])
     func upToDate(own: [UInt64], candidate: [UInt64], isGranted: Bool) {
         for poll in [Poll.vote, .preVote] {
-            var bench = Workbench(3, disks: [n2: .init(term: 3, terms: own)])
+            var bench = TestCluster(3, disks: [n2: .init(term: 3, terms: own)])
             let last = LogPosition(term: Term(candidate.last ?? 0), index: LogIndex(UInt64(candidate.count)))
             bench.inject(
                 .voteRequest(VoteRequest(poll: poll, last: last, ignoresLeader: false)), from: n1, to: n2, term: Term(4)
@@ -185,7 +185,7 @@ struct ElectionTests {
 
     @Test("without the election restriction a candidate with an older log gets the vote")
     func restrictionOff() {
-        var bench = Workbench(
+        var bench = TestCluster(
             3, settings: Settings { $0.rules = .all(without: .electionRestriction) },
             disks: [n2: .init(term: 3, terms: [1, 2])])
         bench.inject(.requestVote(), from: n1, to: n2, term: Term(4))
@@ -194,7 +194,7 @@ struct ElectionTests {
 
     @Test("a voter restarts its election timer when it grants a vote, not when it rejects one")
     func timerOfAVoter() {
-        var bench = Workbench(3, disks: [n2: .init(term: 3, terms: [1, 2])])
+        var bench = TestCluster(3, disks: [n2: .init(term: 3, terms: [1, 2])])
         let before = bench[n2].deadline
         bench.advance(.milliseconds(10))
         bench.inject(.requestVote(), from: n1, to: n2, term: Term(4))
@@ -206,7 +206,7 @@ struct ElectionTests {
 
     @Test("a leader that sees a later term adopts it and becomes a follower")
     func laterTerm() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         #expect(bench[n1].role.name == .leader)
         bench.inject(
             .appendResponse(AppendResponse(outcome: .accepted(match: .zero), round: .zero)), from: n2, to: n1,
@@ -218,7 +218,7 @@ struct ElectionTests {
 
     @Test("a leader of an earlier term steps down when a rejection carries the current term")
     func earlierTerm() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         bench.step(.campaign, on: n2)
         bench.deliverOnce { $0.to == n3 }
         bench.deliverOnce { $0.to == n2 }
@@ -232,7 +232,7 @@ struct ElectionTests {
 
     @Test("a candidate follows the leader of its own term")
     func candidateHearsLeader() {
-        var bench = Workbench(3)
+        var bench = TestCluster(3)
         bench.step(.campaign, on: n1)
         bench.step(.campaign, on: n2)
         bench.deliver { !($0.to == n2 && $0.from == n1) || $0.append != nil }
@@ -242,7 +242,7 @@ struct ElectionTests {
 
     @Test("a split vote elects no leader, and the next election can succeed")
     func splitVote() {
-        var bench = Workbench(4)
+        var bench = TestCluster(4)
         bench.step(.campaign, on: n1)
         bench.step(.campaign, on: n2)
         bench.deliverOnce { ($0.from == n1 && $0.to == n3) || ($0.from == n2 && $0.to == n4) }
@@ -255,7 +255,7 @@ struct ElectionTests {
 
     @Test("a node that sees two leaders in one term halts and names both")
     func twoLeadersHalt() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         let heartbeat = Message.Body.appendEntries()
         bench.inject(heartbeat, from: n3, to: n2, term: Term(1))
         #expect(bench[n2].violation == .twoLeaders(term: Term(1), one: n1, other: n3))
@@ -268,7 +268,7 @@ struct ElectionTests {
 
     @Test("without the majority rule a candidate becomes leader with half of the votes")
     func majorityOff() {
-        var bench = Workbench(4, settings: Settings { $0.rules = .all(without: .majorityElects) })
+        var bench = TestCluster(4, settings: Settings { $0.rules = .all(without: .majorityElects) })
         bench.step(.campaign, on: n1)
         bench.deliverOnce { $0.to == n2 }
         bench.deliverOnce { $0.to == n1 }

@@ -5,7 +5,7 @@ import Testing
 struct FlowTests {
     @Test("a leader rejects proposals while its uncommitted entries exceed the size limit")
     func unfinishedEntries() {
-        var bench = Workbench(3, leader: n1, settings: Settings { $0.limits.unfinishedBytesMax = 100 })
+        var bench = TestCluster(3, leader: n1, settings: Settings { $0.limits.unfinishedBytesMax = 100 })
         for _ in 1...4 {
             bench.propose([UInt8](repeating: 1, count: 30), on: n1)
             bench.dropWire()
@@ -20,7 +20,7 @@ struct FlowTests {
 
     @Test("a leader rejects proposals while its own disk lags too far behind, even if the others commit")
     func ownDiskStalls() {
-        var bench = Workbench(3, leader: n1, settings: Settings { $0.limits.unfinishedBytesMax = 100 })
+        var bench = TestCluster(3, leader: n1, settings: Settings { $0.limits.unfinishedBytesMax = 100 })
         bench.syncsAtOnce = false
         for _ in 1...6 {
             bench.replicate([UInt8](repeating: 1, count: 30), on: n1)
@@ -36,7 +36,7 @@ struct FlowTests {
 
     @Test("the number of reads that wait for confirmation is limited")
     func waitingReads() {
-        var bench = Workbench(3, leader: n1, settings: Settings { $0.limits.pendingReadsMax = 2 })
+        var bench = TestCluster(3, leader: n1, settings: Settings { $0.limits.pendingReadsMax = 2 })
         for id in 1...3 as ClosedRange<ReadID> { bench.step(.read(id), on: n1) }
         #expect(bench.reads == [.overloaded(3)])
         bench.deliver()
@@ -48,7 +48,7 @@ struct FlowTests {
 
     @Test("a node with a stalled disk holds a limited number of answers, and drops the oldest")
     func heldAnswers() {
-        var bench = Workbench(3)
+        var bench = TestCluster(3)
         bench.syncsAtOnce = false
         for number in 1...3_000 as ClosedRange<UInt64> {
             let request = VoteRequest(
@@ -63,7 +63,7 @@ struct FlowTests {
 
     @Test("a follower that never answers gets one window of messages, and then only heartbeats")
     func window() {
-        var bench = Workbench(3, leader: n1, settings: Settings { $0.limits.inflightMessagesMax = 3 })
+        var bench = TestCluster(3, leader: n1, settings: Settings { $0.limits.inflightMessagesMax = 3 })
         bench.replicate(on: n1)
         for _ in 1...20 { bench.propose(on: n1) }
         #expect(bench.wire.filter { $0.to == n3 }.count == 3)

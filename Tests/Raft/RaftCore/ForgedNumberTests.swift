@@ -15,7 +15,7 @@ struct ForgedNumberTests {
             .timeoutNow, .readIndexRequest(ReadIndexRequest(context: 1)),
         ] as [Message.Body])
     func terms(body: Message.Body) {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         for _ in 1...3 { bench.inject(body, from: n3, to: n1, term: Self.last) }
         // A connection drops messages with larger numbers.
         for _ in 1...8 where bench[n2].role.name != .leader {
@@ -31,7 +31,7 @@ struct ForgedNumberTests {
 
     @Test("a follower ignores a snapshot with an impossibly high index")
     func indices() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         let metadata = SnapshotMetadata(
             last: LogPosition(term: Term(1), index: LogIndex(NumberBound.max)), configuration: bench.configuration)
         let image = MemoryStorage.Snapshot(metadata: metadata, bytes: [1]).image
@@ -45,7 +45,7 @@ struct ForgedNumberTests {
 
     @Test("an answer to a round that the leader hasn't started confirms no read")
     func rounds() {
-        var bench = Workbench.led(5)
+        var bench = TestCluster.led(5)
         let response = AppendResponse(outcome: .accepted(match: .zero), round: ReadRound(rawValue: NumberBound.max))
         bench.inject(.appendResponse(response), from: n2, to: n1, term: Term(1))
         bench.step(.read(1), on: n1)

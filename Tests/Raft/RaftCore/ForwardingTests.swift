@@ -3,7 +3,7 @@ import Testing
 
 /// Thesis §6.4: a follower serves a read at the index that its leader returns.
 struct ForwardingTests {
-    private func bench(_ count: Int = 3) -> Workbench { Workbench(count, leader: n1) }
+    private func bench(_ count: Int = 3) -> TestCluster { TestCluster(count, leader: n1) }
 
     @Test("a follower asks its leader for a read's index, and the leader asks a majority first")
     func forwards() {
@@ -139,7 +139,7 @@ struct ForwardingTests {
 
     @Test("a follower rejects its waiting reads when its leader falls silent")
     func itself() {
-        var bench = Workbench(3, leader: n1, settings: Settings { $0.options.preVote = false })
+        var bench = TestCluster(3, leader: n1, settings: Settings { $0.options.preVote = false })
         bench.step(.read(1), on: n2)
         bench.dropWire()
         bench.reachDeadline(of: n2)
@@ -167,7 +167,7 @@ struct ForwardingTests {
 
     @Test("the number of reads that wait at a follower is limited")
     func bounded() {
-        var bench = Workbench(3, leader: n1, settings: Settings { $0.limits.forwardedReadsMax = 3 })
+        var bench = TestCluster(3, leader: n1, settings: Settings { $0.limits.forwardedReadsMax = 3 })
         for id in 1...5 as ClosedRange<ReadID> { bench.step(.read(id), on: n2) }
         #expect(bench.reads == [.rejected(4, leader: n1), .rejected(5, leader: n1)])
         bench.deliver()
@@ -186,7 +186,7 @@ struct ForwardingTests {
 
     @Test("a forwarded read waits until an entry of the leader's own term is committed")
     func ownTermFirst() {
-        var bench = Workbench(3, disks: [n1: .init(term: 1, terms: [1]), n2: .init(term: 1, terms: [1])])
+        var bench = TestCluster(3, disks: [n1: .init(term: 1, terms: [1]), n2: .init(term: 1, terms: [1])])
         bench.step(.campaign, on: n1)
         bench.deliverOnce()
         bench.deliverOnce { $0.to == n1 }
@@ -202,7 +202,7 @@ struct ForwardingTests {
 
     @Test("a deposed leader that doesn't know it yet confirms no forwarded read")
     func deposed() {
-        var bench = Workbench(5, leader: n1)
+        var bench = TestCluster(5, leader: n1)
         bench.step(.campaign, on: n3)
         bench.deliver { $0.from != n1 && $0.to != n1 && $0.from != n2 && $0.to != n2 }
         #expect(bench[n3].role.name == .leader)
@@ -212,7 +212,7 @@ struct ForwardingTests {
     }
 }
 
-extension Workbench {
+extension TestCluster {
     /// Drops a leader's appends until it steps down. Its other messages stay on the wire.
     fileprivate mutating func isolateUntilItStepsDown(_ node: NodeID) {
         for _ in 1...20 where self[node].role.name == .leader {

@@ -5,11 +5,11 @@ import Testing
 /// n2 runs on several disks in turn, while n1 leads.
 struct IncarnationTests {
     private static let second = Incarnation(2)
-    private var bench = Workbench.led(3)
+    private var bench = TestCluster.led(3)
 
     /// Restarts n2 from a disk, and returns the one that it had.
     @discardableResult
-    private mutating func mount(_ disk: Workbench.Disk?, as incarnation: Incarnation) -> Workbench.Disk? {
+    private mutating func mount(_ disk: TestCluster.Disk?, as incarnation: Incarnation) -> TestCluster.Disk? {
         let before = bench.disks[n2]
         bench.crash(n2)
         bench.disks[n2] = disk
@@ -18,7 +18,7 @@ struct IncarnationTests {
     }
 
     /// Makes an empty disk the counted one of n2, and returns the first disk.
-    private mutating func replaceFirstDisk() -> Workbench.Disk? {
+    private mutating func replaceFirstDisk() -> TestCluster.Disk? {
         let first = mount(nil, as: Self.second)
         bench.settle()
         removeAndAdd()
@@ -128,7 +128,7 @@ struct IncarnationTests {
 
     @Test("an earlier disk that was added again gets the vote of a node that has missed this")
     mutating func addedAgain() {
-        bench = Workbench.led(5)
+        bench = TestCluster.led(5)
         let first = replaceFirstDisk()
         bench.crash(n3)
         mount(first, as: .first)

@@ -4,8 +4,8 @@ import Testing
 /// Invariants that every node checks. A node halts when one is broken.
 struct InvariantTests {
     /// n1 with a log on disk that no correct node can have written.
-    private func bench(_ terms: [UInt64], _ change: (inout Settings) -> Void = { _ in }) -> Workbench {
-        Workbench(3, settings: Settings(change), disks: [n1: .init(term: 3, terms: terms)])
+    private func bench(_ terms: [UInt64], _ change: (inout Settings) -> Void = { _ in }) -> TestCluster {
+        TestCluster(3, settings: Settings(change), disks: [n1: .init(term: 3, terms: terms)])
     }
 
     @Test("every step checks the cheap invariants, and halts the node if one is broken")
@@ -32,7 +32,7 @@ struct InvariantTests {
         #expect(follower[n1].violation != nil)
         #expect(follower.waitingTasks == 0)
 
-        var leader = Workbench.led(3)
+        var leader = TestCluster.led(3)
         leader.step(.read(7), on: n1)
         let round = try #require(leader.wire.first?.append?.round)
         let impossible = AppendResponse(outcome: .accepted(match: LogIndex(99)), round: round)

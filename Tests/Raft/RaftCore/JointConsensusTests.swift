@@ -19,8 +19,8 @@ struct JointConsensusTests {
 
     /// n1 leads five nodes and removes n4 and n5. All nodes have the entry with the joint configuration, but it isn't
     /// committed.
-    private func joint(_ settings: Settings = Settings()) -> Workbench {
-        var bench = Workbench.led(5, settings: settings)
+    private func joint(_ settings: Settings = Settings()) -> TestCluster {
+        var bench = TestCluster.led(5, settings: settings)
         bench.change(removing: [n4, n5])
         bench.deliverOnce()
         bench.dropWire()
@@ -87,7 +87,7 @@ struct JointConsensusTests {
 
     @Test("a read is answered at once if a change of the voters turns the answers so far into a majority")
     func readsOfFewer() {
-        var bench = Workbench.led(4)
+        var bench = TestCluster.led(4)
         bench.step(.read(7), on: n1)
         bench.deliver { $0.to == n2 || $0.to == n1 }
         #expect(bench.reads.isEmpty, "n1 and n2 of four")
@@ -116,7 +116,7 @@ struct JointConsensusTests {
 
     @Test("a leader that is being removed leads until the new configuration is committed, and then steps down")
     func leaderGoes() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.change(removing: [n1, n2])
         bench.deliver { $0.to != n3 }
         #expect(bench[n1].configuration.description == "n3 with n1,n2,n3", "n1 and n2 are a majority of the old only")
@@ -130,7 +130,7 @@ struct JointConsensusTests {
 
     @Test("if the leader dies during joint consensus, a new member can take over and finish the change")
     func oldLeaderDies() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.start(n4)
         bench.change(adding: [n4], removing: [n1])
         for _ in 1...3 where !bench[n4].configuration.isJoint {

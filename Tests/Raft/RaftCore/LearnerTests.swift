@@ -6,7 +6,7 @@ import Testing
 struct LearnerTests {
     @Test("a learner receives the log, but doesn't count towards majorities")
     func countsForNothing() {
-        var bench = Workbench.led(2)
+        var bench = TestCluster.led(2)
         bench.join(n3)
         bench.step(.read(7), on: n1)
         bench.passDeadline(of: n1) { $0.to != n2 }
@@ -21,7 +21,7 @@ struct LearnerTests {
 
     @Test("a leader steps down if only learners respond")
     func checkQuorum() {
-        var bench = Workbench.led(2)
+        var bench = TestCluster.led(2)
         bench.join(n3)
         let start = bench.now
         while bench.now < start + .milliseconds(400) { bench.passDeadline(of: n1) { $0.to != n2 } }
@@ -30,7 +30,7 @@ struct LearnerTests {
 
     @Test("a learner starts no election and isn't asked for its vote, and a vote from it doesn't count")
     func noVote() {
-        var bench = Workbench.led(2)
+        var bench = TestCluster.led(2)
         bench.join(n3)
         bench.passDeadline(of: n1) { $0.append?.entries.contains(where: \.endsChange) != true }
         #expect(bench[n3].configuration.description == "n1,n2 +n3")
@@ -46,7 +46,7 @@ struct LearnerTests {
     }
 
     /// Delivers messages step by step until n1 makes n4 a voter.
-    private func promote(_ bench: inout Workbench) {
+    private func promote(_ bench: inout TestCluster) {
         for _ in 1...100 where !bench[n1].configuration.voters.contains(n4) {
             if bench.wire.isEmpty { bench.reachDeadline(of: n1) }
             bench.deliverOnce()
@@ -56,7 +56,7 @@ struct LearnerTests {
 
     @Test("a learner becomes a voter once it lacks only a few entries")
     func hardlyLags() {
-        var bench = Workbench.led(
+        var bench = TestCluster.led(
             3,
             settings: Settings {
                 $0.limits.learnerLagMax = 2
@@ -72,7 +72,7 @@ struct LearnerTests {
 
     @Test("a learner doesn't become a voter before it has the entry that added it")
     func hasWhatMadeIt() {
-        var bench = Workbench.led(
+        var bench = TestCluster.led(
             3,
             settings: Settings {
                 $0.limits.entriesPerAppendMax = 1
@@ -92,7 +92,7 @@ struct LearnerTests {
 
     @Test("a learner doesn't become a voter while the leader probes for its last entry")
     func notWhileProbing() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.join(n4)
         bench.passDeadline(of: n1) { Set([$0.from, $0.to]) == [n1, n4] }
         #expect(bench[n1].progress(of: n4)?.match == LogIndex(2))
@@ -111,7 +111,7 @@ struct LearnerTests {
 
     @Test("a learner that needs a snapshot becomes a voter only after installing it")
     func notWhileInstalling() {
-        var bench = Workbench.led(3, settings: Settings { $0.limits.bytesPerChunkMax = 3 })
+        var bench = TestCluster.led(3, settings: Settings { $0.limits.bytesPerChunkMax = 3 })
         for _ in 1...6 { bench.propose(on: n1) }
         bench.settle()
         bench.takeSnapshot(on: n1)
@@ -130,7 +130,7 @@ struct LearnerTests {
 
     @Test("with several learners, all must catch up before any becomes a voter")
     func all() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.start(n4)
         bench.settleChange(adding: [n4, n5])
         #expect(bench[n4].log == bench[n1].log)
@@ -144,7 +144,7 @@ struct LearnerTests {
 
     @Test("a new voter's incarnation is the one that caught up")
     func life() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.start(n4, incarnation: Incarnation(3))
         bench.change(adding: [n4])
         #expect(bench[n1].configuration.incarnation(of: n4) == .unknown)
@@ -155,7 +155,7 @@ struct LearnerTests {
 
     @Test("a learner that loses its disk starts over as a new incarnation")
     func lifeEnds() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.join(n4)
         bench.passDeadline(of: n1) { Set([$0.from, $0.to]) == [n1, n4] }
         #expect(bench[n1].progress(of: n4)?.match == LogIndex(2))
@@ -170,7 +170,7 @@ struct LearnerTests {
 
     @Test("a leader steps down if a voter responds only as a new incarnation")
     func notHeard() {
-        var bench = Workbench.led(2)
+        var bench = TestCluster.led(2)
         bench.replaceDisk(of: n2)
         let start = bench.now
         while bench.now < start + .milliseconds(400) { bench.passDeadline(of: n1) }
@@ -180,7 +180,7 @@ struct LearnerTests {
 
     @Test("a removal is rejected if lost disks would leave the remaining voters without a majority")
     func noMajorityLeft() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.replaceDisk(of: n2)
         bench.settle()
         bench.change(removing: [n3])
@@ -191,7 +191,7 @@ struct LearnerTests {
 
     @Test("a voter that lost its disk counts again after it was removed and added (thesis §3.8, §4.1)")
     func addedAgain() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.replaceDisk(of: n3)
         bench.settle()
         #expect(!bench[n3].isVoter)
@@ -209,7 +209,7 @@ struct LearnerTests {
 
     @Test("a voter that is a learner by its own log votes when asked, because its vote may be needed")
     func mustVote() {
-        var bench = Workbench.led(1)
+        var bench = TestCluster.led(1)
         bench.join(n2)
         bench.passDeadline(of: n1) { $0.append?.entries.contains(where: \.endsChange) != true }
         #expect(bench[n1].configuration.voters == [n1, n2])
@@ -225,7 +225,7 @@ struct LearnerTests {
 
     @Test("a wiped node doesn't vote if the log names another incarnation as the voter")
     func mustNotVote() {
-        var bench = Workbench.led(2)
+        var bench = TestCluster.led(2)
         bench.replaceDisk(of: n2)
         bench.restart(n1)
         bench.elect(n1)

@@ -9,7 +9,7 @@ struct LeaseTests {
 
     /// A cluster with leases, but without the other options that hold votes back. n1 leads, and its lease has just
     /// begun.
-    func bench(_ count: Int = 3, _ change: (inout Settings) -> Void = { _ in }) -> Workbench {
+    func bench(_ count: Int = 3, _ change: (inout Settings) -> Void = { _ in }) -> TestCluster {
         var bench = unled(count, change)
         bench.advance(Self.timeout)
         bench.elect(n1)
@@ -17,8 +17,8 @@ struct LeaseTests {
         return bench
     }
 
-    func unled(_ count: Int = 3, _ change: (inout Settings) -> Void = { _ in }) -> Workbench {
-        Workbench(
+    func unled(_ count: Int = 3, _ change: (inout Settings) -> Void = { _ in }) -> TestCluster {
+        TestCluster(
             count,
             settings: Settings {
                 $0.options.lease = true
@@ -29,7 +29,7 @@ struct LeaseTests {
     }
 
     /// Delivers n1's next heartbeat and all answers to it.
-    func beat(_ bench: inout Workbench) {
+    func beat(_ bench: inout TestCluster) {
         bench.dropWire()
         while bench.wire.isEmpty { bench.reachDeadline(of: n1) }
         bench.deliver()
@@ -37,7 +37,7 @@ struct LeaseTests {
     }
 
     /// Whether `node` answers a lease read without asking other nodes.
-    func answersAtOnce(_ bench: Workbench, _ node: NodeID = n1) -> Bool {
+    func answersAtOnce(_ bench: TestCluster, _ node: NodeID = n1) -> Bool {
         var bench = bench
         bench.clearReads()
         bench.step(.leaseRead(7), on: node)
@@ -46,7 +46,7 @@ struct LeaseTests {
 
     /// Whether `voter` votes for `candidate`, whose election was requested by hand.
     func votes(
-        _ bench: Workbench, _ voter: NodeID = n2, for candidate: NodeID = n3, in term: Term = Term(2),
+        _ bench: TestCluster, _ voter: NodeID = n2, for candidate: NodeID = n3, in term: Term = Term(2),
         isLeadershipTransfer: Bool = false
     ) -> Bool {
         var bench = bench
@@ -274,7 +274,7 @@ struct LeaseTests {
     @Test("a leader emits events when its lease begins and ends, and a few while it is extended")
     func told() {
         var bench = bench()
-        func steps(_ bench: Workbench) -> [Instant?] {
+        func steps(_ bench: TestCluster) -> [Instant?] {
             (bench.observations[n1] ?? []).compactMap {
                 if case .lease(let step) = $0 { .some(step.until) } else { nil }
             }

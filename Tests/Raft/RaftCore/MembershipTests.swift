@@ -6,7 +6,7 @@ import Testing
 struct MembershipTests {
     @Test("a node uses a configuration as soon as its log has it, committed or not (§4.1)")
     func countsWhenAppended() {
-        var bench = Workbench.led(4)
+        var bench = TestCluster.led(4)
         bench.change(removing: [n4])
         #expect(bench[n1].configuration.voters == [n1, n2, n3])
         #expect(bench[n1].commitIndex == LogIndex(1))
@@ -20,7 +20,7 @@ struct MembershipTests {
 
     @Test("removing one voter takes a single step")
     func oneLess() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.settleChange(removing: [n3])
         #expect(bench[n1].changes == ["n1,n2"])
         #expect(bench[n2].changes == ["n1,n2"])
@@ -28,7 +28,7 @@ struct MembershipTests {
 
     @Test("a new node is a learner first, and then becomes a voter in a single step")
     func oneMore() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.join(n4)
         bench.settle()
         #expect(bench[n1].changes == ["n1,n2,n3 +n4", "n1,n2,n3,n4"])
@@ -37,7 +37,7 @@ struct MembershipTests {
 
     @Test("a change of several voters goes through joint consensus and ends it by itself (paper §6)")
     func several() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.start(n4)
         bench.settleChange(adding: [n4], removing: [n3])
         #expect(bench[n1].changes == ["n1,n2,n3 +n4", "n1,n2,n4 with n1,n2,n3", "n1,n2,n4"])
@@ -48,7 +48,7 @@ struct MembershipTests {
 
     @Test("a leader passes a check of its quorum right after its learners have become most of the voters")
     func quorumAfterPromotion() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.start(n4)
         bench.start(n5)
         bench.change(adding: [n4, n5], removing: [n2, n3])
@@ -64,7 +64,7 @@ struct MembershipTests {
 
     @Test("joint consensus ends only after its configuration is committed (paper §6, Figure 11)")
     func leavesWhenCommitted() {
-        var bench = Workbench.led(5)
+        var bench = TestCluster.led(5)
         bench.change(removing: [n4, n5])
         bench.deliver { $0.from != n2 && $0.from != n3 }
         #expect(bench[n1].changes == ["n1,n2,n3 with n1,n2,n3,n4,n5"], "n1, n4 and n5: no majority of the new")
@@ -74,7 +74,7 @@ struct MembershipTests {
 
     @Test("a change continues even if the leader's own disk is the last to store it")
     func ownDiskLast() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.syncsAtOnce = false
         bench.change(removing: [n2, n3])
         for _ in 1...4 {
@@ -91,7 +91,7 @@ struct MembershipTests {
 
     @Test("the leader sends nothing to a removed node")
     func gone() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.change(removing: [n3])
         bench.propose(on: n1)
         bench.reachDeadline(of: n1)
@@ -103,7 +103,7 @@ struct MembershipTests {
 
     @Test("a leader rejects changes until an entry of its own term is committed (thesis §4.1, the bug of 2015)")
     func ownTermFirst() {
-        var bench = Workbench(3)
+        var bench = TestCluster(3)
         bench.step(.campaign, on: n1)
         bench.deliverOnce()
         bench.deliverOnce()
@@ -117,7 +117,7 @@ struct MembershipTests {
 
     @Test("a leader rejects a change until the previous one is committed")
     func oneAtATime() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.change(removing: [n3])
         bench.change(removing: [n2])
         #expect(bench.refusals == [.changeOpen])
@@ -128,7 +128,7 @@ struct MembershipTests {
 
     @Test("a leader rejects other changes while there is a learner, and during joint consensus")
     func openUntilSettled() {
-        var bench = Workbench.led(4)
+        var bench = TestCluster.led(4)
         bench.settleChange(adding: [n5])
         #expect(bench[n1].commitIndex == LogIndex(2), "and n5 doesn't run")
         bench.change(removing: [n4])
@@ -143,7 +143,7 @@ struct MembershipTests {
 
     @Test("without the rule of one change at a time, two changes can overlap")
     func oneAtATimeOff() {
-        var bench = Workbench.led(5, settings: Settings { $0.rules = .all(without: .oneChangeAtATime) })
+        var bench = TestCluster.led(5, settings: Settings { $0.rules = .all(without: .oneChangeAtATime) })
         bench.change(removing: [n5])
         bench.change(removing: [n4])
         #expect(bench.refusals.isEmpty)
@@ -153,7 +153,7 @@ struct MembershipTests {
 
     @Test("removing a learner cancels the removals of its change, and the other learners continue")
     func givesUp() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.settleChange(adding: [n4])
         bench.settleChange(removing: [n4])
         #expect(bench.refusals.isEmpty)
@@ -167,7 +167,7 @@ struct MembershipTests {
 
     @Test("if a change's only learner is removed, all voters stay")
     func givesUpTheLast() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.settleChange(adding: [n4], removing: [n3])
         bench.settleChange(removing: [n4])
         #expect(bench[n1].changes == ["n1,n2,n3 +n4", "n1,n2,n3"])
@@ -175,7 +175,7 @@ struct MembershipTests {
 
     @Test("the last voter can't be removed, and a change without effect appends nothing")
     func nonsense() {
-        var bench = Workbench.led(1)
+        var bench = TestCluster.led(1)
         bench.change(removing: [n1])
         bench.change(adding: [n1])
         bench.change(removing: [n2])
@@ -186,7 +186,7 @@ struct MembershipTests {
 
     @Test("a node that doesn't lead rejects membership changes")
     func notLeader() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.change(removing: [n3], on: n2)
         #expect(bench.refusals(of: n2) == [.notLeader])
         #expect(bench[n2].changes.isEmpty)
@@ -196,8 +196,8 @@ struct MembershipTests {
 
     /// The bug of 2015 (thesis §4.1). n1 appends the removal of n4 and is cut off. n3 leads the next term, and is asked
     /// to remove n1 before any other node has an entry of n3's term.
-    private func overlapping(_ rules: RuleSet) -> Workbench {
-        var bench = Workbench.led(4, settings: Settings { $0.rules = rules })
+    private func overlapping(_ rules: RuleSet) -> TestCluster {
+        var bench = TestCluster.led(4, settings: Settings { $0.rules = rules })
         bench.change(removing: [n4])
         bench.dropWire()
         bench.step(.campaign, on: n3)
@@ -234,7 +234,7 @@ struct MembershipTests {
 
     @Test("truncating an uncommitted change restores the previous members")
     func truncated() {
-        var bench = Workbench.led(4)
+        var bench = TestCluster.led(4)
         bench.change(removing: [n3, n4])
         bench.deliverOnce { $0.to == n4 }
         bench.dropWire()
@@ -258,7 +258,7 @@ struct MembershipTests {
 
     @Test("a new leader ends a joint configuration that it finds in its log")
     func finishesJoint() {
-        var bench = Workbench.led(5)
+        var bench = TestCluster.led(5)
         bench.change(removing: [n4, n5])
         bench.deliverOnce()
         bench.dropWire()
@@ -273,7 +273,7 @@ struct MembershipTests {
 
     @Test("a new leader promotes the learners that it finds in its log")
     func finishesPromotion() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.join(n4)
         bench.deliver { $0.to != n4 }
         bench.crash(n1)
@@ -285,7 +285,7 @@ struct MembershipTests {
 
     @Test("a new leader finishes a change only once an entry of its own term is committed")
     func finishesAfterOwnCommit() {
-        var bench = Workbench.led(5, settings: Settings { $0.options.noop = false })
+        var bench = TestCluster.led(5, settings: Settings { $0.options.noop = false })
         bench.propose(on: n1)
         bench.settle()
         bench.change(removing: [n4, n5])
@@ -305,7 +305,7 @@ struct MembershipTests {
 
     @Test("a leader rejects changes during a leadership transfer, but can transfer leadership during a change")
     func transfers() {
-        var bench = Workbench.led(5)
+        var bench = TestCluster.led(5)
         bench.step(.transfer(to: n2), on: n1)
         let told = bench.takeWire()
         bench.change(removing: [n5])
@@ -322,7 +322,7 @@ struct MembershipTests {
 
     @Test("after an abandoned leadership transfer the leader continues an open change by itself")
     func transferGivenUp() {
-        var bench = Workbench.led(5)
+        var bench = TestCluster.led(5)
         bench.change(removing: [n4, n5])
         bench.step(.transfer(to: n3), on: n1)
         bench.deliver { $0.body != .timeoutNow }

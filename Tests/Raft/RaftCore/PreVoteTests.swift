@@ -8,7 +8,7 @@ struct PreVoteTests {
 
     @Test("a pre-vote changes no term, vote or timer")
     func touchesNothing() {
-        var bench = Workbench(3)
+        var bench = TestCluster(3)
         let before = bench[n2].deadline
         bench.advance(.milliseconds(10))
         bench.inject(Self.request, from: n1, to: n2, term: Term(8))
@@ -22,7 +22,7 @@ struct PreVoteTests {
 
     @Test("a node rejects pre-votes while its leader is alive or while it leads itself")
     func leaderAlive() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         let last = bench[n3].log.last
         let request = Message.Body.voteRequest(VoteRequest(poll: .preVote, last: last, ignoresLeader: false))
         for voter in [n1, n2] {
@@ -36,7 +36,7 @@ struct PreVoteTests {
 
     @Test("pre-votes don't count as votes")
     func notCounted() {
-        var bench = Workbench(5)
+        var bench = TestCluster(5)
         bench.reachDeadline(of: n1)
         bench.deliverOnce { $0.to == n2 || $0.to == n3 }
         let late = bench.wire.filter { $0.to == n1 }
@@ -48,7 +48,7 @@ struct PreVoteTests {
 
     @Test("an isolated node doesn't raise its term, and rejoins without an election")
     func isolated() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         for _ in 1...5 {
             bench.reachDeadline(of: n3)
             bench.dropWire()
@@ -66,7 +66,7 @@ struct PreVoteTests {
             $0.options.preVote = false
             $0.options.checkQuorum = false
         }
-        var bench = Workbench(3, leader: n1, settings: settings)
+        var bench = TestCluster(3, leader: n1, settings: settings)
         for _ in 1...5 {
             bench.reachDeadline(of: n3)
             bench.dropWire()
@@ -79,7 +79,7 @@ struct PreVoteTests {
 
     @Test("a pre-candidate that a majority rejects becomes a follower")
     func refused() {
-        var bench = Workbench(3, disks: [n2: .init(term: 1, terms: [1]), n3: .init(term: 1, terms: [1])])
+        var bench = TestCluster(3, disks: [n2: .init(term: 1, terms: [1]), n3: .init(term: 1, terms: [1])])
         bench.passDeadline(of: n1)
         #expect(bench[n1].role.name == .follower)
         #expect(bench[n1].currentTerm == Term(1), "the refusal told it the present term")
@@ -90,7 +90,7 @@ struct PreVoteTests {
 
     @Test("a pre-candidate learns the current term from a rejection, and then wins the next one")
     func asksAboutTheNext() {
-        var bench = Workbench(3, disks: [n1: .init(term: 5, vote: n1, terms: [])])
+        var bench = TestCluster(3, disks: [n1: .init(term: 5, vote: n1, terms: [])])
         bench.passDeadline(of: n2)
         #expect(bench[n2].currentTerm == Term(5), "n1 told it that term 1 is past")
         bench.passDeadline(of: n2)
@@ -103,7 +103,7 @@ struct PreVoteTests {
 struct CheckQuorumTests {
     @Test("a leader steps down if no majority responds for an election timeout")
     func stepsDown() {
-        var bench = Workbench(5, leader: n1)
+        var bench = TestCluster(5, leader: n1)
         let elected = bench.now
         while bench[n1].role.name == .leader, bench.now < elected + .seconds(10) {
             bench.passDeadline(of: n1) { $0.from == n2 || $0.to == n2 }
@@ -115,14 +115,14 @@ struct CheckQuorumTests {
 
     @Test("a leader stays leader while a majority responds")
     func stays() {
-        var bench = Workbench(5, leader: n1)
+        var bench = TestCluster(5, leader: n1)
         for _ in 1...20 { bench.passDeadline(of: n1) { [$0.from, $0.to].allSatisfy { [n1, n2, n3].contains($0) } } }
         #expect(bench[n1].role.name == .leader)
     }
 
     @Test("without CheckQuorum a leader stays leader even if no follower responds")
     func off() {
-        var bench = Workbench(3, leader: n1, settings: Settings { $0.options.checkQuorum = false })
+        var bench = TestCluster(3, leader: n1, settings: Settings { $0.options.checkQuorum = false })
         for _ in 1...20 {
             bench.reachDeadline(of: n1)
             bench.dropWire()
@@ -132,7 +132,7 @@ struct CheckQuorumTests {
 
     @Test("a voter with a live leader ignores candidates, unless their election was requested")
     func sticky() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         let last = bench[n3].log.last
         bench.inject(.requestVote(last: last), from: n3, to: n2, term: Term(7))
         #expect(bench[n2].currentTerm == Term(1))
@@ -144,7 +144,7 @@ struct CheckQuorumTests {
 
     @Test("a leader steps down if a follower rejects it with a later term, so that the follower can rejoin")
     func leftBehind() {
-        var bench = Workbench(3, leader: n1, settings: Settings { $0.options.preVote = false })
+        var bench = TestCluster(3, leader: n1, settings: Settings { $0.options.preVote = false })
         bench.reachDeadline(of: n3)
         bench.dropWire()
         #expect(bench[n3].currentTerm == Term(2))

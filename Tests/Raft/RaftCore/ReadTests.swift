@@ -5,7 +5,7 @@ import Testing
 struct ReadTests {
     @Test("a read waits until a majority confirms the leader, and uses the commit index from its start")
     func readIndex() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         bench.step(.read(7), on: n1)
         #expect(bench.reads.isEmpty)
         bench.deliverOnce { $0.to == n2 }
@@ -15,14 +15,14 @@ struct ReadTests {
 
     @Test("a node that knows no leader rejects a read")
     func refused() {
-        var bench = Workbench(3)
+        var bench = TestCluster(3)
         bench.step(.read(7), on: n2)
         #expect(bench.reads == [.rejected(7, leader: nil)])
     }
 
     @Test("a read round emits events when it starts, and for each answer until a majority has confirmed it")
     func roundIsTold() {
-        var bench = Workbench(5, leader: n1)
+        var bench = TestCluster(5, leader: n1)
         bench.clearObservations()
         bench.step(.read(7), on: n1)
         bench.step(.read(8), on: n1)
@@ -40,7 +40,7 @@ struct ReadTests {
 
     @Test("a read waits until an entry of the leader's own term is committed")
     func ownTermFirst() {
-        var bench = Workbench(3, disks: [n1: .init(term: 1, terms: [1]), n2: .init(term: 1, terms: [1])])
+        var bench = TestCluster(3, disks: [n1: .init(term: 1, terms: [1]), n2: .init(term: 1, terms: [1])])
         bench.step(.campaign, on: n1)
         bench.deliverOnce()
         bench.deliverOnce { $0.to == n1 }
@@ -54,7 +54,7 @@ struct ReadTests {
 
     @Test("without the rule to commit an entry of its own term first, a new leader reads at an old commit index")
     func ownTermOff() {
-        var bench = Workbench(
+        var bench = TestCluster(
             3, settings: Settings { $0.rules = .all(without: .readIndexNeedsOwnTermCommit, .readIndexNeedsMajority) },
             disks: [n1: .init(term: 1, terms: [1]), n2: .init(term: 1, terms: [1])])
         bench.step(.campaign, on: n1)
@@ -66,7 +66,7 @@ struct ReadTests {
 
     @Test("a deposed leader that doesn't know it yet answers no read")
     func deposed() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         bench.step(.campaign, on: n2)
         bench.deliver { $0.from != n1 && $0.to != n1 }
         #expect(bench[n2].role.name == .leader)
@@ -77,7 +77,7 @@ struct ReadTests {
 
     @Test("without confirmation by a majority, a deposed leader answers reads")
     func majorityOff() {
-        var bench = Workbench(3, leader: n1, settings: Settings { $0.rules = .all(without: .readIndexNeedsMajority) })
+        var bench = TestCluster(3, leader: n1, settings: Settings { $0.rules = .all(without: .readIndexNeedsMajority) })
         bench.step(.campaign, on: n2)
         bench.deliver { $0.from != n1 && $0.to != n1 }
         bench.step(.read(7), on: n1)
@@ -86,7 +86,7 @@ struct ReadTests {
 
     @Test("answers from before a read don't confirm it, even if they are late or duplicated")
     func lateAnswers() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         bench.reachDeadline(of: n1)
         bench.deliverOnce { $0.append != nil }
         let old = bench.takeWire()
@@ -99,7 +99,7 @@ struct ReadTests {
 
     @Test("reads during an open round share the next one, even if messages are lost")
     func batches() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         bench.step(.read(1), on: n1)
         bench.step(.read(2), on: n1)
         bench.step(.read(3), on: n1)
@@ -111,7 +111,7 @@ struct ReadTests {
 
     @Test("a leader that steps down rejects all waiting reads")
     func stepsDown() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         bench.step(.read(1), on: n1)
         bench.step(.read(2), on: n1)
         bench.dropWire()
@@ -121,7 +121,7 @@ struct ReadTests {
 
     @Test("a lone voter answers a read without confirmation by other nodes")
     func loneVoter() {
-        var bench = Workbench(1)
+        var bench = TestCluster(1)
         bench.step(.deadline, on: n1)
         bench.step(.read(7), on: n1)
         #expect(bench.reads == [.ready(7, index: LogIndex(1))])

@@ -4,7 +4,7 @@ import Testing
 /// Members that were removed, above all leaders (thesis §4.2.2, §4.2.3).
 struct RemovedMemberTests {
     /// The number of votes with which `node` won each of its elections.
-    private func wins(of node: NodeID, in bench: Workbench) -> [Int?] {
+    private func wins(of node: NodeID, in bench: TestCluster) -> [Int?] {
         (bench.observations[node] ?? []).compactMap { observation in
             guard case .roleChanged(let change) = observation, change.reason == .electionWon else { return nil }
             return .some(change.votes)
@@ -13,7 +13,7 @@ struct RemovedMemberTests {
 
     @Test("a removed leader doesn't count itself, and steps down once its removal is committed (§4.2.2)")
     func removedLeader() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.change(removing: [n1])
         bench.propose(on: n1)
         bench.deliverOnce { $0.to == n2 }
@@ -30,7 +30,7 @@ struct RemovedMemberTests {
 
     @Test("a leader that is being replaced leads until the new configuration is committed")
     func replacedLeader() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.start(n4)
         bench.change(adding: [n4], removing: [n1])
         bench.passDeadline(of: n1) { $0.append?.entries.contains(where: \.endsChange) != true }
@@ -43,7 +43,7 @@ struct RemovedMemberTests {
 
     @Test("until its removal is committed, a removed leader can win an election, but without its own vote (§4.2.2)")
     func removedAndNeeded() {
-        var bench = Workbench.led(2)
+        var bench = TestCluster.led(2)
         bench.change(removing: [n1])
         bench.dropWire()
         bench.restart(n1)
@@ -69,7 +69,7 @@ struct RemovedMemberTests {
 
     @Test("a node that was removed and added again can lead again")
     func removedAndAdded() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.settleChange(removing: [n1])
         bench.elect(n2)
         bench.settle(n2)
@@ -85,7 +85,7 @@ struct RemovedMemberTests {
 
     @Test("a node that knows of its removal never starts an election")
     func removedAndKnows() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.settleChange(removing: [n1])
         for _ in 1...5 {
             bench.now = bench.now + .seconds(1)
@@ -98,8 +98,8 @@ struct RemovedMemberTests {
     }
 
     /// n1 leads n2 and n3. n4 was removed but doesn't know it.
-    private func outsider(_ settings: Settings) -> Workbench {
-        var bench = Workbench.led(4, settings: settings)
+    private func outsider(_ settings: Settings) -> TestCluster {
+        var bench = TestCluster.led(4, settings: settings)
         bench.settleChange(removing: [n4])
         #expect(bench[n4].configuration.voters == [n1, n2, n3, n4])
         bench.now = bench.now + .seconds(1)

@@ -15,7 +15,7 @@ struct ReplicationTests {
 
     @Test("the leader replicates a command, commits it at a majority, and then informs the followers")
     func replication() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         bench.propose([7], on: n1)
         #expect(bench.proposal == .appended(first: LogPosition(term: Term(1), index: LogIndex(2))))
         bench.deliverOnce { $0.to == n2 }
@@ -31,7 +31,7 @@ struct ReplicationTests {
 
     @Test("a node that doesn't lead rejects a proposal and names the leader")
     func refusedProposal() {
-        var bench = Workbench(3)
+        var bench = TestCluster(3)
         bench.propose(on: n2)
         #expect(bench.proposal == .rejected(leader: nil))
         bench.elect(n1)
@@ -42,7 +42,7 @@ struct ReplicationTests {
 
     @Test("a follower rejects entries if it lacks the previous entry")
     func consistencyCheck() {
-        var bench = Workbench(3, disks: [n2: .init(term: 2, terms: [1, 1, 2])])
+        var bench = TestCluster(3, disks: [n2: .init(term: 2, terms: [1, 1, 2])])
         bench.inject(Self.append(after: 3, 3, terms: [3]), from: n1, to: n2, term: Term(3))
         #expect(bench[n2].terms == [1, 1, 2])
         #expect(
@@ -57,7 +57,7 @@ struct ReplicationTests {
 
     @Test("without the consistency check a follower accepts entries after a different previous entry")
     func consistencyOff() {
-        var bench = Workbench(
+        var bench = TestCluster(
             3, settings: Settings { $0.rules = .all(without: .logMatching) },
             disks: [n2: .init(term: 2, terms: [1, 1, 2])])
         bench.inject(Self.append(after: 3, 3, terms: [3]), from: n1, to: n2, term: Term(3))
@@ -66,7 +66,7 @@ struct ReplicationTests {
 
     @Test("a follower removes a conflicting entry and all entries after it, even if the message has fewer")
     func conflict() {
-        var bench = Workbench(3, disks: [n2: .init(term: 2, terms: [1, 2, 2, 2])])
+        var bench = TestCluster(3, disks: [n2: .init(term: 2, terms: [1, 2, 2, 2])])
         bench.inject(Self.append(after: 1, 1, terms: [3]), from: n1, to: n2, term: Term(3))
         #expect(bench[n2].terms == [1, 3])
         #expect(bench.disks[n2]?.entries.map(\.term.rawValue) == [1, 3])
@@ -74,7 +74,7 @@ struct ReplicationTests {
 
     @Test("without the rule to truncate the whole tail, the entries after a conflict stay")
     func wholeTailOff() {
-        var bench = Workbench(
+        var bench = TestCluster(
             3, settings: Settings { $0.rules = .all(without: .truncateWholeTail) },
             disks: [n2: .init(term: 2, terms: [1, 2, 2, 2])])
         bench.inject(Self.append(after: 1, 1, terms: [3]), from: n1, to: n2, term: Term(3))
@@ -85,7 +85,7 @@ struct ReplicationTests {
 
     @Test("neither a late message that matches the log nor a heartbeat removes entries")
     func lateMessage() {
-        var bench = Workbench(3)
+        var bench = TestCluster(3)
         bench.inject(Self.append(after: 0, 0, terms: [1, 1, 1]), from: n1, to: n2, term: Term(1))
         bench.inject(Self.append(after: 0, 0, terms: [1]), from: n1, to: n2, term: Term(1))
         bench.inject(Self.append(after: 1, 1, terms: []), from: n1, to: n2, term: Term(1))
@@ -94,7 +94,7 @@ struct ReplicationTests {
 
     @Test("without the rule to truncate only on conflict, a late message removes later entries")
     func truncateAlways() {
-        var bench = Workbench(3, settings: Settings { $0.rules = .all(without: .truncateOnlyOnConflict) })
+        var bench = TestCluster(3, settings: Settings { $0.rules = .all(without: .truncateOnlyOnConflict) })
         bench.inject(Self.append(after: 0, 0, terms: [1, 1, 1]), from: n1, to: n2, term: Term(1))
         bench.inject(Self.append(after: 0, 0, terms: [1]), from: n1, to: n2, term: Term(1))
         #expect(bench[n2].terms == [1])
@@ -105,7 +105,7 @@ struct ReplicationTests {
 
     @Test("a node halts rather than replace a committed entry")
     func committedStays() {
-        var bench = Workbench(3)
+        var bench = TestCluster(3)
         bench.inject(Self.append(after: 0, 0, terms: [1, 1], commit: 2), from: n1, to: n2, term: Term(1))
         #expect(bench[n2].commitIndex == LogIndex(2))
         bench.inject(Self.append(after: 1, 1, terms: [2]), from: n3, to: n2, term: Term(2))
@@ -118,7 +118,7 @@ struct ReplicationTests {
 
     @Test("a follower commits only entries that the message proves to match")
     func provenCommit() {
-        var bench = Workbench(3, disks: [n2: .init(term: 1, terms: [1, 1, 1, 1])])
+        var bench = TestCluster(3, disks: [n2: .init(term: 1, terms: [1, 1, 1, 1])])
         bench.inject(Self.append(after: 1, 1, terms: [1], commit: 9), from: n1, to: n2, term: Term(2))
         #expect(bench[n2].commitIndex == LogIndex(2))
         bench.inject(Self.append(after: 1, 1, terms: [], commit: 9), from: n1, to: n2, term: Term(2))
@@ -127,7 +127,7 @@ struct ReplicationTests {
 
     @Test("a follower acknowledges only entries that the message proves to match")
     func provenAcknowledgement() {
-        var bench = Workbench(3, disks: [n2: .init(term: 1, terms: [1, 1, 1, 1])])
+        var bench = TestCluster(3, disks: [n2: .init(term: 1, terms: [1, 1, 1, 1])])
         bench.inject(Self.append(after: 1, 1, terms: [1]), from: n1, to: n2, term: Term(2))
         #expect(bench.takeWire().compactMap(\.response?.outcome) == [.accepted(match: LogIndex(2))])
         #expect(bench[n2].terms == [1, 1, 1, 1])
@@ -139,7 +139,7 @@ struct ReplicationTests {
 
     @Test("without the rule to commit only proven entries, a follower commits entries that its leader may lack")
     func provenCommitOff() {
-        var bench = Workbench(
+        var bench = TestCluster(
             3, settings: Settings { $0.rules = .all(without: .commitOnlyProven) },
             disks: [n2: .init(term: 1, terms: [1, 1, 1, 1])])
         bench.inject(Self.append(after: 1, 1, terms: [1], commit: 9), from: n1, to: n2, term: Term(2))
@@ -153,9 +153,9 @@ struct ReplicationTests {
             [1, 1, 1, 4, 4, 5, 5, 6, 6], [1, 1, 1, 4], [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6],
             [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7], [1, 1, 1, 4, 4, 4, 4], [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
         ]
-        var disks = [n1: Workbench.Disk(term: 7, terms: leader)]
+        var disks = [n1: TestCluster.Disk(term: 7, terms: leader)]
         for (index, terms) in followers.enumerated() { disks[NodeID(index + 2)] = .init(term: 7, terms: terms) }
-        let bench = Workbench(7, leader: n1, disks: disks)
+        let bench = TestCluster(7, leader: n1, disks: disks)
         #expect(bench[n1].role.name == .leader, "a, b, e and f give their votes")
         for node in bench.configuration.voters {
             #expect(bench[node].terms == leader + [8])
@@ -169,7 +169,7 @@ struct ReplicationTests {
         let follower =
             [UInt64](repeating: 1, count: 50) + [UInt64](repeating: 2, count: 100)
             + [UInt64](repeating: 3, count: 100)
-        var bench = Workbench(
+        var bench = TestCluster(
             3, leader: n1, disks: [n1: .init(term: 5, terms: leader), n2: .init(term: 5, terms: follower)])
         bench.dropWire()
         let refusals = (bench.observations[n2] ?? []).count {
@@ -181,7 +181,7 @@ struct ReplicationTests {
 
     @Test("the leader fills the window with messages, and sends more as answers arrive")
     func window() {
-        var bench = Workbench(
+        var bench = TestCluster(
             3,
             settings: Settings {
                 $0.limits.inflightMessagesMax = 3
@@ -209,7 +209,7 @@ struct ReplicationTests {
             $0.limits.bytesPerAppendMax = 150
             $0.limits.inflightMessagesMax = 3
         }
-        var bench = Workbench(3, leader: n1, settings: settings, disks: [n1: .init(term: 2, terms: [1, 2, 2])])
+        var bench = TestCluster(3, leader: n1, settings: settings, disks: [n1: .init(term: 2, terms: [1, 2, 2])])
         var seen = 0
         for round in 1...60 {
             bench.propose([UInt8](repeating: 0, count: round * 7 % 120), on: n1)
@@ -235,7 +235,7 @@ struct ReplicationTests {
 
     @Test("a follower that never answers gets only one window of messages with entries")
     func silentFollower() {
-        var bench = Workbench(3, leader: n1, settings: Settings { $0.limits.inflightMessagesMax = 4 })
+        var bench = TestCluster(3, leader: n1, settings: Settings { $0.limits.inflightMessagesMax = 4 })
         var sent = 0
         for _ in 1...500 {
             bench.propose([UInt8](repeating: 0, count: 100), on: n1)
@@ -248,7 +248,7 @@ struct ReplicationTests {
 
     @Test("the window is limited in bytes, too")
     func windowBytes() {
-        var bench = Workbench(3, leader: n1, settings: Settings { $0.limits.inflightBytesMax = 1_000 })
+        var bench = TestCluster(3, leader: n1, settings: Settings { $0.limits.inflightBytesMax = 1_000 })
         for _ in 1...20 { bench.propose([UInt8](repeating: 0, count: 600), on: n1) }
         #expect(bench.wire.count { $0.to == n2 } == 2)
         bench.deliver()
@@ -257,7 +257,7 @@ struct ReplicationTests {
 
     @Test("a full window whose acknowledgements were lost moves on after the next heartbeat")
     func lostAnswers() {
-        var bench = Workbench(3, leader: n1, settings: Settings { $0.limits.inflightMessagesMax = 2 })
+        var bench = TestCluster(3, leader: n1, settings: Settings { $0.limits.inflightMessagesMax = 2 })
         for _ in 1...5 { bench.propose(on: n1) }
         bench.deliverOnce { $0.append != nil }
         bench.dropWire()
@@ -268,7 +268,7 @@ struct ReplicationTests {
 
     @Test("the leader resends lost entries after the next heartbeat is rejected")
     func lostEntries() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         for _ in 1...5 { bench.propose(on: n1) }
         bench.dropWire()
         bench.passDeadline(of: n1)
@@ -278,7 +278,7 @@ struct ReplicationTests {
 
     @Test("a late rejection lowers neither a follower's match index nor the commit index")
     func lateRefusal() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         for _ in 1...3 { bench.propose(on: n1) }
         bench.deliver()
         let before = bench[n1].progress(of: n2)
@@ -304,7 +304,7 @@ struct ReplicationTests {
 
     @Test("duplicated and reordered messages don't change the resulting log")
     func reordered() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         for _ in 1...6 { bench.propose(on: n1) }
         let messages = bench.takeWire().filter { $0.to == n2 }
         for message in messages.reversed() + messages + messages { bench.step(.message(message), on: n2) }
@@ -315,7 +315,7 @@ struct ReplicationTests {
 
     @Test("the answer to an empty append ends probing, and entries follow")
     func probeEnds() {
-        var bench = Workbench(3)
+        var bench = TestCluster(3)
         bench.step(.campaign, on: n1)
         bench.deliverOnce()
         bench.deliverOnce { $0.from == n2 }

@@ -6,8 +6,8 @@ struct SlowDiskTests {
     // MARK: - Elections
 
     /// Three nodes with slow disks. n1 is a candidate whose own vote isn't on disk yet.
-    private func campaigning(settings: Settings = Settings()) -> Workbench {
-        var bench = Workbench(3, settings: settings)
+    private func campaigning(settings: Settings = Settings()) -> TestCluster {
+        var bench = TestCluster(3, settings: settings)
         bench.syncsAtOnce = false
         bench.passDeadline(of: n1)
         return bench
@@ -49,8 +49,8 @@ struct SlowDiskTests {
     // MARK: - Leadership
 
     /// A cluster led by n1, whose disk hangs from now on. The disks of n2 and n3 work.
-    private func hanging() -> Workbench {
-        var bench = Workbench.led(3)
+    private func hanging() -> TestCluster {
+        var bench = TestCluster.led(3)
         bench.syncsAtOnce = false
         bench.clearObservations()
         return bench
@@ -58,7 +58,7 @@ struct SlowDiskTests {
 
     /// Runs the cluster for `length`. n1 gets a proposal at each of its deadlines.
     private func goOn(
-        _ bench: inout Workbench, for length: Interval, syncing working: [NodeID],
+        _ bench: inout TestCluster, for length: Interval, syncing working: [NodeID],
         where arrives: (Message) -> Bool = { _ in true }
     ) {
         let end = bench.now + length
@@ -74,7 +74,7 @@ struct SlowDiskTests {
         }
     }
 
-    private func hangs(_ bench: Workbench) -> [DiskHung] {
+    private func hangs(_ bench: TestCluster) -> [DiskHung] {
         (bench.observations[n1] ?? []).compactMap { if case .diskHung(let hung) = $0 { hung } else { nil } }
     }
 

@@ -12,7 +12,7 @@ extension SnapshotTests {
 
     @Test("a snapshot that matches the log commits its entries and keeps the later ones")
     func keepsSuffix() {
-        var bench = Workbench(3, disks: [n2: .init(term: 2, terms: [1, 1, 2, 2])])
+        var bench = TestCluster(3, disks: [n2: .init(term: 2, terms: [1, 1, 2, 2])])
         bench.inject(chunk(LogPosition(term: Term(2), index: LogIndex(3))), from: n1, to: n2, term: Term(2))
         #expect(bench[n2].terms == [1, 1, 2, 2])
         #expect(bench[n2].commitIndex == LogIndex(3))
@@ -21,7 +21,7 @@ extension SnapshotTests {
 
     @Test("a snapshot that conflicts with the log replaces all of it")
     func discardsConflict() {
-        var bench = Workbench(3, disks: [n2: .init(term: 2, terms: [1, 1, 1, 1])])
+        var bench = TestCluster(3, disks: [n2: .init(term: 2, terms: [1, 1, 1, 1])])
         bench.inject(chunk(LogPosition(term: Term(2), index: LogIndex(3))), from: n1, to: n2, term: Term(2))
         #expect(bench[n2].terms.isEmpty)
         #expect(bench[n2].log.last == LogPosition(term: Term(2), index: LogIndex(3)))
@@ -100,7 +100,7 @@ extension SnapshotTests {
 
     @Test("a snapshot from a leader of an earlier term is answered with the current term")
     func earlierTerm() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         bench.elect(n2)
         bench.inject(chunk(LogPosition(term: Term(1), index: LogIndex(3))), from: n1, to: n3, term: Term(1))
         #expect(bench.wire.map(\.term) == [Term(2)])

@@ -7,8 +7,8 @@ struct SnapshotTests {
 
     /// Three nodes. n1 leads, has committed `count` commands and has a snapshot of them. n3 was down and has an empty
     /// log.
-    func behind(_ count: Int = 6, keeping: Int = 0, settings: Settings = Self.smallParts) -> Workbench {
-        var bench = Workbench(3, settings: settings)
+    func behind(_ count: Int = 6, keeping: Int = 0, settings: Settings = Self.smallParts) -> TestCluster {
+        var bench = TestCluster(3, settings: settings)
         bench.crash(n3)
         bench.elect(n1)
         for number in 1...count { bench.replicate([UInt8(number)], on: n1) }
@@ -18,7 +18,7 @@ struct SnapshotTests {
     }
 
     /// The same, after n1 has opened its snapshot for n3 and sent the first part.
-    func sending(settings: Settings = Self.smallParts) -> Workbench {
+    func sending(settings: Settings = Self.smallParts) -> TestCluster {
         var bench = behind(settings: settings)
         bench.passDeadline(of: n1)
         bench.loadSnapshot(on: n1)
@@ -53,7 +53,7 @@ struct SnapshotTests {
 
     @Test("a follower that lacks few entries gets the trailing ones instead of a snapshot")
     func trailing() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         bench.replicate([1], on: n1)
         bench.propose([2], on: n1)
         bench.deliver { $0.to != n3 }

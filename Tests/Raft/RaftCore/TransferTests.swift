@@ -5,7 +5,7 @@ import Testing
 struct TransferTests {
     @Test("a leadership transfer succeeds at once, despite PreVote and CheckQuorum")
     func atOnce() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         bench.step(.transfer(to: n2), on: n1)
         bench.deliver()
         #expect(bench[n2].role.name == .leader)
@@ -15,7 +15,7 @@ struct TransferTests {
 
     @Test("the target of a transfer first gets the missing entries, and starts its election once they are on disk")
     func catchesUp() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         bench.propose([1], on: n1)
         bench.deliver { $0.to != n2 && $0.from != n2 }
         bench.step(.transfer(to: n2), on: n1)
@@ -30,7 +30,7 @@ struct TransferTests {
 
     @Test("during a transfer the leader serves reads but rejects proposals, so that the target can catch up")
     func takesNoCommands() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         bench.step(.transfer(to: n2), on: n1)
         let told = bench.takeWire()
         let last = bench[n1].lastIndex
@@ -47,7 +47,7 @@ struct TransferTests {
 
     @Test("the leader abandons a transfer after an election timeout, and accepts proposals again")
     func givesUp() {
-        var bench = Workbench(3, leader: n1, settings: Settings { $0.options.checkQuorum = false })
+        var bench = TestCluster(3, leader: n1, settings: Settings { $0.options.checkQuorum = false })
         let before = bench.now
         bench.step(.transfer(to: n2), on: n1)
         bench.dropWire()
@@ -64,7 +64,7 @@ struct TransferTests {
 
     @Test("a node ignores a transfer if it doesn't lead, or if the target is itself, unknown or without its disk")
     func nonsense() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         bench.replaceDisk(of: n3)
         bench.passDeadline(of: n1)
         for target in [n1, n5, n3] { bench.step(.transfer(to: target), on: n1) }
@@ -77,7 +77,7 @@ struct TransferTests {
 
     @Test("a removed leader transfers its leadership once the removal is committed, without an election timeout")
     func removedLeader() throws {
-        var bench = Workbench.led(4)
+        var bench = TestCluster.led(4)
         let before = bench.now
         bench.change(removing: [n1])
         for _ in 1...3 { bench.propose(on: n1) }
@@ -91,7 +91,7 @@ struct TransferTests {
 
     @Test("a removed leader steps down even if no node takes over")
     func removedLeaderAlone() {
-        var bench = Workbench.led(3)
+        var bench = TestCluster.led(3)
         bench.change(removing: [n1])
         bench.deliver { $0.body != .timeoutNow }
         #expect(bench[n1].role.name == .follower)
@@ -100,7 +100,7 @@ struct TransferTests {
 
     @Test("a node ignores an order of an earlier term to start an election")
     func late() {
-        var bench = Workbench(3, leader: n1)
+        var bench = TestCluster(3, leader: n1)
         bench.elect(n3)
         #expect(bench[n2].currentTerm == Term(2))
         bench.inject(.timeoutNow, from: n1, to: n2, term: Term(1))

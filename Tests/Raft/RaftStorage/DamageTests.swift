@@ -5,7 +5,7 @@ import Testing
 
 @testable import RaftStorage
 
-private typealias Log = WriteAheadLog<MemoryDisk>
+private typealias LogOnDisk = WriteAheadLog<MemoryDisk>
 
 private func write(_ first: UInt64, _ text: String) -> Write {
     Write(
@@ -16,13 +16,13 @@ private func write(_ first: UInt64, _ text: String) -> Write {
 /// Damage that no crash explains, and damage that only a crash causes.
 struct DamageTests {
     /// A log whose first file ends at `length`, a multiple of 16.
-    private func log(ofLength length: Int) throws -> (log: Log, recovered: Recovered) {
-        var (log, _) = try Log.open(on: MemoryDisk(), segmentBytesMax: 8_192)
+    private func log(ofLength length: Int) throws -> (log: LogOnDisk, recovered: Recovered) {
+        var (log, _) = try LogOnDisk.open(on: MemoryDisk(), segmentBytesMax: 8_192)
         // The header takes 16 bytes. The rest of the entry's record and the padding take another 16.
         let begun = log.disk.files["log-00000001"]?.bytes.count ?? 0
         try log.appendAndSync([write(1, String(repeating: "k", count: length - begun - 32))])
         #expect(log.disk.files["log-00000001"]?.bytes.count == length)
-        return (log, try Log.open(on: log.disk).recovered)
+        return (log, try LogOnDisk.open(on: log.disk).recovered)
     }
 
     @Test(
@@ -43,7 +43,7 @@ struct DamageTests {
                 }
                 guard bytes != whole else { continue }
                 log.disk.files["log-00000001"] = .init(bytes: bytes, zeros: length - bytes.count)
-                let (_, recovered) = try Log.open(on: log.disk)
+                let (_, recovered) = try LogOnDisk.open(on: log.disk)
                 #expect(recovered.entries == before.entries, "sectors \(missing) missing of \(kept)")
                 #expect(recovered.repairs.allSatisfy { $0.offset == start && !$0.reason.isEmpty })
             }
@@ -52,16 +52,16 @@ struct DamageTests {
 
     @Test("with any bit of any file flipped, the log is complete or rejected with file, offset and reason")
     func flipAnywhere() throws {
-        var (log, _) = try Log.open(on: MemoryDisk(), segmentBytesMax: 100)
+        var (log, _) = try LogOnDisk.open(on: MemoryDisk(), segmentBytesMax: 100)
         for number in 1...6 as ClosedRange<UInt64> { try log.appendAndSync([write(number, "value \(number)")]) }
-        let whole = try Log.open(on: log.disk).recovered.entries
+        let whole = try LogOnDisk.open(on: log.disk).recovered.entries
         #expect(log.disk.files.count >= 3)
         for (name, file) in log.disk.files {
             for bit in 0..<file.bytes.count * 8 {
                 var flipped = log.disk
                 flipped.files[name]?.bytes[bit / 8] ^= 1 << (bit % 8)
                 do {
-                    let (_, recovered) = try Log.open(on: flipped)
+                    let (_, recovered) = try LogOnDisk.open(on: flipped)
                     #expect(recovered.entries == whole, "bit \(bit) of \(name)")
                 } catch StorageError.damaged(let path, let offset, let reason) {
                     #expect(path == "disk/" + name)
@@ -76,13 +76,13 @@ struct DamageTests {
         "with any file emptied or cut short, the log is complete or rejected", .long,
         arguments: [100, 4_000, 1 << 17], [10, 3_000, 40_000])
     func cutAnywhere(segmentBytesMax: Int, size: Int) throws {
-        var (log, _) = try Log.open(on: MemoryDisk(), segmentBytesMax: segmentBytesMax)
+        var (log, _) = try LogOnDisk.open(on: MemoryDisk(), segmentBytesMax: segmentBytesMax)
         var small = true
         for number in 1...12 as ClosedRange<UInt64> {
             try log.appendAndSync([write(number, String(repeating: "v", count: small ? 10 : size))])
             small.toggle()
         }
-        let synced = try Log.open(on: log.disk).recovered
+        let synced = try LogOnDisk.open(on: log.disk).recovered
         #expect(synced.entries.count == 12)
         for (name, file) in log.disk.files {
             let ends = Segment(number: try #require(Segment.number(of: name)), contents: file.contents()).frames
@@ -92,7 +92,7 @@ struct DamageTests {
             for length in lengths + [file.length - 1] where length < file.length {
                 var disk = log.disk
                 disk.files[name] = .init(bytes: file.contents(upTo: length))
-                if let (_, recovered) = try? Log.open(on: disk) {
+                if let (_, recovered) = try? LogOnDisk.open(on: disk) {
                     #expect(recovered.entries == synced.entries, "\(name) cut to \(length) of \(file.length) bytes")
                 }
             }
@@ -110,7 +110,7 @@ struct DamageTests {
                 for length in Set([max(whole.syncedLength, end), whole.length]) {
                     log.disk.files["log-00000001"] = .init(
                         bytes: Array(whole.bytes.prefix(end)), zeros: length - end)
-                    let recovered = try Log.open(on: log.disk).recovered
+                    let recovered = try LogOnDisk.open(on: log.disk).recovered
                     #expect(recovered.entries == before.entries, "\(size) bytes, cut to \(end) of \(length)")
                 }
             }
@@ -159,18 +159,18 @@ struct DamageTests {
         #expect(throws: ByteReadingError.truncated) { try Record.all(in: command.bytes[...]) }
         var disk = MemoryDisk()
         disk.files["log-00000001"] = .init(bytes: RecordFrame.encoded(entries.bytes, number: 1, segment: 1, offset: 0))
-        #expect(throws: StorageError.self) { try Log.open(on: disk) }
+        #expect(throws: StorageError.self) { try LogOnDisk.open(on: disk) }
     }
 
     @Test("a deleted file of the log is detected, whichever it is")
     func deleted() throws {
-        var (log, _) = try Log.open(on: MemoryDisk(), segmentBytesMax: 100)
+        var (log, _) = try LogOnDisk.open(on: MemoryDisk(), segmentBytesMax: 100)
         for number in 1...6 as ClosedRange<UInt64> { try log.appendAndSync([write(number, "value \(number)")]) }
         #expect(log.disk.files.count >= 3)
         for name in log.disk.files.keys {
             var disk = log.disk
             disk.files[name] = nil
-            let error = #expect(throws: StorageError.self) { try Log.open(on: disk) }
+            let error = #expect(throws: StorageError.self) { try LogOnDisk.open(on: disk) }
             guard case .damaged(let file, _, _)? = error else {
                 Issue.record("\(name)")
                 continue
@@ -181,17 +181,17 @@ struct DamageTests {
 
     @Test("a deleted newest file is detected even if the previous file had lost the note that another follows")
     func deletedAfterCrash() throws {
-        var (log, _) = try Log.open(on: MemoryDisk(), segmentBytesMax: 100)
+        var (log, _) = try LogOnDisk.open(on: MemoryDisk(), segmentBytesMax: 100)
         for number in 1...3 as ClosedRange<UInt64> { try log.appendAndSync([write(number, "value \(number)")]) }
         let segments = try Segment.all(on: log.disk)
         let (former, newest) = (segments[segments.count - 2], segments[segments.count - 1])
         let note = try #require(former.frames.last)
         #expect(note.records == [.continued])
         try log.disk.writeZeros(note.offset..<note.offset + note.size, to: former.name)
-        var disk = try Log.open(on: log.disk).log.disk
-        #expect(throws: Never.self) { try Log.open(on: disk) }
+        var disk = try LogOnDisk.open(on: log.disk).log.disk
+        #expect(throws: Never.self) { try LogOnDisk.open(on: disk) }
         disk.files[newest.name] = nil
-        #expect(throws: StorageError.self) { try Log.open(on: disk) }
+        #expect(throws: StorageError.self) { try LogOnDisk.open(on: disk) }
     }
 
     @Test("a log file is rejected unless it begins where the previous one ends")
@@ -206,7 +206,7 @@ struct DamageTests {
             var disk = log.disk
             disk.files["log-00000002"] = .init(
                 bytes: RecordFrame.encoded(writer.bytes, number: start.frame, segment: 2, offset: 0))
-            return try Log.open(on: disk).recovered.entries
+            return try LogOnDisk.open(on: disk).recovered.entries
         }
         #expect(try open(right) == recovered.entries)
         var wrong = [right, right, right, right, right, right]
@@ -228,7 +228,7 @@ struct DamageTests {
         }
         var copied = log.disk
         copied.files["log-00000002"] = copied.files["log-00000001"]
-        #expect(throws: StorageError.self) { try Log.open(on: copied) }
+        #expect(throws: StorageError.self) { try LogOnDisk.open(on: copied) }
     }
 
     @Test("an identity of a later format is rejected with its version number")

@@ -1,4 +1,3 @@
-import TestSupport
 import Dispatch
 import NIOCore
 import NIOPosix
@@ -6,16 +5,17 @@ import Platform
 import RaftCore
 import Synchronization
 import Testing
+import TestSupport
 
 @testable import RaftTransport
 
 /// Records what an endpoint reports to its node. Confined to the endpoint's loop.
-final class Recorder: EndpointDelegate {
+final class EndpointRecorder: EndpointDelegate {
     var numbers: [UInt64] = []
     var addressees: [Incarnation] = []
     var clientErrors: [String] = []
     var requests = 0
-    private var waiting: [(isDone: (Recorder) -> Bool, promise: EventLoopPromise<Void>)] = []
+    private var waiting: [(isDone: (EndpointRecorder) -> Bool, promise: EventLoopPromise<Void>)] = []
 
     func endpoint(_ endpoint: Endpoint, received message: Message, number: UInt64) {
         numbers.append(number)
@@ -40,7 +40,7 @@ final class Recorder: EndpointDelegate {
         wake()
     }
 
-    func until(on loop: any EventLoop, _ isDone: @escaping (Recorder) -> Bool) -> EventLoopFuture<Void> {
+    func until(on loop: any EventLoop, _ isDone: @escaping (EndpointRecorder) -> Bool) -> EventLoopFuture<Void> {
         let promise = loop.makePromise(of: Void.self)
         waiting.append((isDone, promise))
         wake()
@@ -61,7 +61,7 @@ final class Peer: Sendable {
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let node: NodeID
     let port: Int
-    private let parts: NIOLoopBound<(endpoint: Endpoint, recorder: Recorder)>
+    private let parts: NIOLoopBound<(endpoint: Endpoint, recorder: EndpointRecorder)>
 
     init(
         _ node: NodeID, cluster: UInt64 = 7, port: Int = 0, secret: Secret? = nil, httpAddress: String = ""
@@ -69,7 +69,7 @@ final class Peer: Sendable {
         self.node = node
         let loop = group.next()
         let bound = try loop.submit {
-            let recorder = Recorder()
+            let recorder = EndpointRecorder()
             let endpoint = Endpoint(
                 loop: loop, cluster: cluster, node: node, incarnation: .first, members: [n1, n2, n3], secret: secret,
                 httpAddress: httpAddress,
@@ -148,7 +148,7 @@ final class Peer: Sendable {
         }
     }
 
-    func until(_ isDone: @escaping @Sendable (Recorder) -> Bool) throws {
+    func until(_ isDone: @escaping @Sendable (EndpointRecorder) -> Bool) throws {
         let loop = group.next()
         try loop.flatSubmit { [parts] in parts.value.recorder.until(on: loop, isDone) }.wait()
     }

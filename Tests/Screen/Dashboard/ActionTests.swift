@@ -12,20 +12,21 @@ struct ActionTests {
     private static let all: [Action] = Action.groups.flatMap(\.actions)
 
     private static let moments: [Moment] = {
-        var replay = Stage(3).model
+        var replay = TestDashboard(3).model
         replay.run.activity = .trace
         let tasks = [false, true].map { isSolved in
-            var (model, task) = (Stage(3).model, TaskState())
+            var (model, task) = (TestDashboard(3).model, TaskState())
             task.progress.verdict = isSolved ? .solved : .open
             model.run.activity = .task(task)
             return model.moment
         }
         let panes = Pane.allCases.map { pane in
-            var model = Stage(3).model
+            var model = TestDashboard(3).model
             model.run.viewport.focus = pane
             return model.moment
         }
-        return View.allCases.map { $0.stage(rows: 24, columns: 80).model.moment } + [replay.moment] + tasks + panes
+        return OpenView.allCases.map { $0.dashboard(rows: 24, columns: 80).model.moment } + [replay.moment] + tasks
+            + panes
     }()
 
     @Test(
@@ -54,7 +55,7 @@ struct ActionTests {
     }
 
     @Test("each key that the bar, a frame or the help names triggers the action of its label", .long)
-    func promises() {
+    func acknowledgedWrites() {
         for moment in Self.moments {
             for button in Surface.allCases.filter(\.namesKeys).flatMap({ $0.buttons(at: moment) }) {
                 guard let key = Key(named: button.name), button.action != nil else { continue }
@@ -63,13 +64,13 @@ struct ActionTests {
         }
     }
 
-    @Test("each button of a browser does what its key does", .long, arguments: View.allCases)
-    func buttons(view: View) throws {
-        let stage = view.stage(rows: 24, columns: 80)
-        let screen = stage.model.screen
+    @Test("each button of a browser does what its key does", .long, arguments: OpenView.allCases)
+    func buttons(view: OpenView) throws {
+        let dashboard = view.dashboard(rows: 24, columns: 80)
+        let screen = dashboard.model.screen
         let buttons = screen.buttons + (screen.isAnythingOpen ? [] : screen.allButtons.flatMap(\.buttons))
         for button in buttons where !button.name.isEmpty {
-            var (clicked, pressed) = (stage, stage)
+            var (clicked, pressed) = (dashboard, dashboard)
             clicked.update(.action(try #require(button.action), argument: button.argument))
             let effects =
                 Key(named: button.name).map { pressed.press($0) } ?? pressed.type(button.name.filter(\.isLetter))
@@ -79,17 +80,17 @@ struct ActionTests {
 
     @Test("a button beside the open prompt acts, and types nothing")
     func buttonAtPrompt() {
-        var stage = Stage(3)
-        stage.type(":set")
-        stage.update(.action(.freeze))
-        #expect(stage.effects == [.perform(.freeze)] && stage.model.screen.typedLine?.text == "set")
+        var dashboard = TestDashboard(3)
+        dashboard.type(":set")
+        dashboard.update(.action(.freeze))
+        #expect(dashboard.effects == [.perform(.freeze)] && dashboard.model.screen.typedLine?.text == "set")
     }
 
     @Test("the button of something that has closed does nothing", arguments: [ActionID.accept, .endLesson, .drop])
     func lateClick(action: ActionID) {
-        var stage = Stage(3)
-        let before = stage.screen
-        stage.update(.action(action))
-        #expect(stage.effects == [] && stage.screen == before)
+        var dashboard = TestDashboard(3)
+        let before = dashboard.screen
+        dashboard.update(.action(action))
+        #expect(dashboard.effects == [] && dashboard.screen == before)
     }
 }

@@ -14,7 +14,7 @@ struct EscapeTests {
         for bytes in [opening, "\u{1b}" + key] { together.send(bytes) }
         for bytes in [opening, "\u{1b}", key] { apart.send(bytes) }
         #expect(together.commands == apart.commands)
-        #expect(together.stage.screen == apart.stage.screen)
+        #expect(together.dashboard.screen == apart.dashboard.screen)
     }
 
     @Test(
@@ -43,6 +43,6 @@ struct EscapeTests {
         var (together, apart) = (TerminalUser(), TerminalUser())
         for bytes in [">", "\u{1b}\u{1b}" + rest] { together.send(bytes) }
         for bytes in [">", "\u{1b}", "\u{1b}" + rest] { apart.send(bytes) }
-        #expect(together.commands.isEmpty && together.stage.screen == apart.stage.screen)
+        #expect(together.commands.isEmpty && together.dashboard.screen == apart.dashboard.screen)
     }
 }

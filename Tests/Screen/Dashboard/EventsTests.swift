@@ -3,8 +3,8 @@ import Explanations
 import KeyValue
 import RaftEvents
 import TerminalSession
-import TestSupport
 import Testing
+import TestSupport
 
 @testable import Dashboard
 @testable import DashboardState
@@ -41,19 +41,19 @@ struct EventsTests {
         #expect(plain.apply(preVote()).isEmpty)
         #expect(plain.apply(preVote(timerStarts: 2)).count == 3)
 
-        var stage = Stage(3, rows: 40, columns: 120)
-        for event in preVote() { stage.emit(event.kind) }
-        let lines = stage.model.run.chronicle.log.lines.count
-        for event in preVote() { stage.emit(event.kind) }
-        #expect(stage.model.run.chronicle.log.lines.count == lines)
+        var dashboard = TestDashboard(3, rows: 40, columns: 120)
+        for event in preVote() { dashboard.emit(event.kind) }
+        let lines = dashboard.model.run.derived.log.lines.count
+        for event in preVote() { dashboard.emit(event.kind) }
+        #expect(dashboard.model.run.derived.log.lines.count == lines)
     }
 
     @Test("a narrow line keeps the reason, and drops the section and the text before the reason")
     func narrow() throws {
-        var stage = Stage(3, rows: 40, columns: 120)
+        var dashboard = TestDashboard(3, rows: 40, columns: 120)
         let event = event(on: 1, .voteCast(Self.refusal))
-        stage.emit(event.kind)
-        let line = try #require(stage.model.run.chronicle.log.lines.last)
+        dashboard.emit(event.kind)
+        let line = try #require(dashboard.model.run.derived.log.lines.last)
         let colon = try #require(event.explanation.sentence.firstRange(of: ": "))
         let reason = event.explanation.sentence[colon.lowerBound...]
         #expect(line.text(columns: 200, ellipsis: "…") == event.explanation.line)

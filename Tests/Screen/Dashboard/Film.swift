@@ -1,10 +1,10 @@
 import Canvas
 import ClusterControl
 import EffectRunner
-import ScreenContent
 import RaftCore
 import RaftEvents
 import RaftSimulator
+import ScreenContent
 
 @testable import Dashboard
 @testable import DashboardState
@@ -40,7 +40,7 @@ struct Film {
     /// Returns the nodes that have asked for votes or pre-votes since a timeline index.
     func campaigners(since index: Int) -> NodeSet {
         NodeSet(
-            model.run.chronicle.timeline[index...].compactMap { event -> NodeID? in
+            model.run.derived.timeline[index...].compactMap { event -> NodeID? in
                 guard case .sent(let sent) = event.kind, sent.message.kind == .voteRequest else { return nil }
                 return sent.message.from
             })

@@ -1,11 +1,11 @@
 import Canvas
-import TextColumns
 import Effort
 import Foundation
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Testing
+import TextColumns
 
 @testable import Dashboard
 @testable import DashboardState
@@ -30,10 +30,10 @@ struct GoldenTests {
         #expect(text == golden, "the screen differs from \(file.lastPathComponent):\n\(text)")
     }
 
-    @Test("every view looks as expected", arguments: View.allCases)
-    func views(view: View) throws {
+    @Test("every view looks as expected", arguments: OpenView.allCases)
+    func views(view: OpenView) throws {
         let size = view.goldenSize
-        try GoldenTests.check(view.stage(rows: size.rows, columns: size.columns).model, view.rawValue)
+        try GoldenTests.check(view.dashboard(rows: size.rows, columns: size.columns).model, view.rawValue)
     }
 
     @Test("the manual's picture shows a write on its way, after a follower was killed")
@@ -56,15 +56,15 @@ struct GoldenTests {
         "keys and clicks through the overlays have the expected effects, rows and styles", .long,
         arguments: walks.keys.sorted())
     func walk(name: String) throws {
-        var stage = Stage.scene(rows: 12, columns: 60)
+        var dashboard = TestDashboard.scene(rows: 12, columns: 60)
         var lines: [String] = []
         for step in try #require(Self.walks[name]) {
-            let before = stage.model.view()
-            let effects = stage.press(try Key(named: step) ?? click(on: step.dropFirst("click ".count), in: before))
+            let before = dashboard.model.view()
+            let effects = dashboard.press(try Key(named: step) ?? click(on: step.dropFirst("click ".count), in: before))
             lines +=
                 ["", "== \(step)"]
                 + effects.map { effect in "effect: " + (effect.successor.map { "\($0)" } ?? "\(effect)") }
-            let after = stage.model.view()
+            let after = dashboard.model.view()
             let changed = (0..<after.size.rows).filter { after.row($0) != before.row($0) }
             lines += changed.map { "\($0): " + styledText(ofRow: $0, in: after) }
         }
@@ -120,22 +120,22 @@ struct GoldenTests {
     private static let frame = Set("║H│╭╮╰╯|+".map(String.init))
 
     /// The first word in each row below the status line.
-    private func firstWords(_ stage: Stage) -> [Substring?] {
-        stage.screen.split(separator: "\n", omittingEmptySubsequences: false).dropFirst().map { row in
+    private func firstWords(_ dashboard: TestDashboard) -> [Substring?] {
+        dashboard.screen.split(separator: "\n", omittingEmptySubsequences: false).dropFirst().map { row in
             row.split { !$0.isLetter }.first { $0.count > 2 && !$0.hasPrefix("xx") }
         }
     }
 
     @Test(
         "in every size, a view shows what matters most, and the same rows in Unicode and in ASCII", .long,
-        arguments: View.allCases,
+        arguments: OpenView.allCases,
         [Size(rows: 24, columns: 80), Size(rows: 40, columns: 120), Size(rows: 60, columns: 200)])
-    func sizes(view: View, size: Size) {
-        let stages = [false, true].map { view.stage(rows: size.rows, columns: size.columns, isASCII: $0) }
-        for stage in stages {
-            GoldenTests.checkRows(of: stage.model)
-            for text in view.essentials where !stage.model.setup.isASCII || text.allSatisfy(\.isASCII) {
-                #expect(stage.screen.contains(text), "\(text)\n\(stage.screen)")
+    func sizes(view: OpenView, size: Size) {
+        let stages = [false, true].map { view.dashboard(rows: size.rows, columns: size.columns, isASCII: $0) }
+        for dashboard in stages {
+            GoldenTests.checkRows(of: dashboard.model)
+            for text in view.essentials where !dashboard.model.setup.isASCII || text.allSatisfy(\.isASCII) {
+                #expect(dashboard.screen.contains(text), "\(text)\n\(dashboard.screen)")
             }
         }
         // In ASCII, the picture's lines are letters.
@@ -145,21 +145,24 @@ struct GoldenTests {
     @Test("a small terminal shows all nodes, and one that is too small shows the minimum size")
     func small() {
         for (rows, columns) in [(12, 40), (18, 60)] {
-            let stage = Stage.scene(rows: rows, columns: columns)
-            GoldenTests.checkRows(of: stage.model)
-            for node in stage.model.run.clusterState.nodes { #expect(stage.screen.contains("\(node.id) ")) }
+            let dashboard = TestDashboard.scene(rows: rows, columns: columns)
+            GoldenTests.checkRows(of: dashboard.model)
+            for node in dashboard.model.run.clusterState.nodes { #expect(dashboard.screen.contains("\(node.id) ")) }
         }
-        #expect(Stage.scene(rows: 11, columns: 40).screen.contains("40x12"))
+        #expect(TestDashboard.scene(rows: 11, columns: 40).screen.contains("40x12"))
     }
 
     @Test("each pane can be enlarged to the whole screen")
     func zoomed() {
-        var stage = Stage.scene(rows: 24, columns: 80)
-        stage.type("+")
+        var dashboard = TestDashboard.scene(rows: 24, columns: 80)
+        dashboard.type("+")
         for _ in Pane.allCases {
-            #expect(Array(BodyView(stage.model.moment).picture.layout.panes.keys) == [stage.model.run.viewport.focus])
-            GoldenTests.checkRows(of: stage.model)
-            stage.press(.tab)
+            #expect(
+                Array(BodyView(dashboard.model.moment).picture.layout.panes.keys) == [
+                    dashboard.model.run.viewport.focus
+                ])
+            GoldenTests.checkRows(of: dashboard.model)
+            dashboard.press(.tab)
         }
     }
 

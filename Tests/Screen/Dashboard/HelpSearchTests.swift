@@ -10,7 +10,7 @@ struct HelpSearchTests {
     func search(word: String, opening: String) {
         var user = TerminalUser()
         user.type(opening + word)
-        #expect(user.stage.screen.contains("Help on '\(word)'"))
+        #expect(user.dashboard.screen.contains("Help on '\(word)'"))
         user.send("\r")
         #expect(user.commands.isEmpty && user.line == nil)
     }
@@ -26,13 +26,13 @@ struct HelpSearchTests {
     func firstPage(text: String) {
         var user = TerminalUser()
         user.type("?")
-        #expect(user.stage.screen.contains(text))
+        #expect(user.dashboard.screen.contains(text))
     }
 
     @Test("the name of a key is never cut")
     func longName() {
         var user = TerminalUser()
         user.send("\u{1b}[D?")
-        #expect(user.stage.screen.contains(/\( +Go back by a step/))
+        #expect(user.dashboard.screen.contains(/\( +Go back by a step/))
     }
 }

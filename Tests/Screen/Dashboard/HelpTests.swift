@@ -1,9 +1,9 @@
 import Canvas
 import ClusterControl
+import Drawing
 import Effort
 import Script
 import Testing
-import Drawing
 
 @testable import Dashboard
 @testable import DashboardState
@@ -14,16 +14,16 @@ struct HelpTests {
         "the whole help can be read page by page, even in the smallest terminal", .long,
         arguments: [(12, 40), (24, 80)])
     func pages(rows: Int, columns: Int) {
-        var stage = Stage(3, rows: rows, columns: columns)
-        stage.press(.character("?"), .tab)
+        var dashboard = TestDashboard(3, rows: rows, columns: columns)
+        dashboard.press(.character("?"), .tab)
         var seen = ""
         var last = ""
         var count = 0
-        while case let screen = stage.screen, screen != last {
+        while case let screen = dashboard.screen, screen != last {
             last = screen
             seen += last
             count += 1
-            stage.press(.pageDown)
+            dashboard.press(.pageDown)
         }
         let words = Set(seen.split { !$0.isLetter && $0 != "'" })
         let entries = Help.topics.flatMap(\.groups).flatMap(\.entries)
@@ -32,10 +32,10 @@ struct HelpTests {
                 #expect(words.contains(word), "\(word) of: \(entry.sentence)")
             }
         }
-        for _ in 0..<count { stage.press(.pageUp) }
-        #expect(stage.screen.contains("Select a node"))
-        stage.press(.escape)
-        #expect(!stage.screen.contains("Select a node"))
+        for _ in 0..<count { dashboard.press(.pageUp) }
+        #expect(dashboard.screen.contains("Select a node"))
+        dashboard.press(.escape)
+        #expect(!dashboard.screen.contains("Select a node"))
     }
 
     @Test("the help lists exactly the letters that are keys", .long)
@@ -43,22 +43,23 @@ struct HelpTests {
         let letters = Set(Help.topics[0].groups.flatMap(\.entries).flatMap(\.names).filter { $0.count == 1 })
         for letter in (UInt8(ascii: "!")...UInt8(ascii: "~")).map({ Character(Unicode.Scalar($0)) }) {
             guard !letter.isNumber else { continue }
-            var stage = Stage(3)
-            if "hG<".contains(letter) { stage.start(.task(TaskState())) }
-            stage.type("\(letter)")
+            var dashboard = TestDashboard(3)
+            if "hG<".contains(letter) { dashboard.start(.task(TaskState())) }
+            dashboard.type("\(letter)")
             let isUnknown =
-                stage.screen.contains("Unknown key '\(letter)'") || stage.model.screen.typedLine?.text == "\(letter)"
+                dashboard.screen.contains("Unknown key '\(letter)'")
+                || dashboard.model.screen.typedLine?.text == "\(letter)"
             #expect(isUnknown != letters.contains("\(letter)"), "\(letter)")
         }
     }
 
     @Test("the help shows unsupported commands in grey with the reason, and the last line omits them")
     func limits() throws {
-        var stage = Stage(3, rows: 40, columns: 120, limits: [.clock: "time can't be stopped here"])
-        let footer = try #require(stage.screen.split(separator: "\n").last)
+        var dashboard = TestDashboard(3, rows: 40, columns: 120, limits: [.clock: "time can't be stopped here"])
+        let footer = try #require(dashboard.screen.split(separator: "\n").last)
         #expect(footer.contains("kill") && !footer.contains("freeze"))
-        stage.press(.character("?"), .tab)
-        let canvas = stage.model.view()
+        dashboard.press(.character("?"), .tab)
+        let canvas = dashboard.model.view()
         let rows = canvas.text.split(separator: "\n", omittingEmptySubsequences: false)
         func style(ofRowWith text: String) throws -> Style {
             let row = try #require(rows.firstIndex { $0.contains(text) })
@@ -70,14 +71,14 @@ struct HelpTests {
 
     @Test("the help shows which of its lines are visible, and doesn't scroll beyond its end", .long)
     func part() {
-        var stage = Stage(3, rows: 24, columns: 80)
-        stage.press(.character("?"), .tab)
-        let count = HelpOverlay().frame(at: stage.model.moment).lines.count
-        #expect(stage.screen.contains("1 to 20 of \(count)"))
+        var dashboard = TestDashboard(3, rows: 24, columns: 80)
+        dashboard.press(.character("?"), .tab)
+        let count = HelpOverlay().frame(at: dashboard.model.moment).lines.count
+        #expect(dashboard.screen.contains("1 to 20 of \(count)"))
         let pages = count / 20
-        for _ in 0..<pages + 3 { stage.press(.pageDown) }
-        #expect(stage.screen.contains("\(count - 19) to \(count) of \(count)"))
-        stage.press(.up)
-        #expect(stage.screen.contains("\(count - 20) to \(count - 1) of \(count)"))
+        for _ in 0..<pages + 3 { dashboard.press(.pageDown) }
+        #expect(dashboard.screen.contains("\(count - 19) to \(count) of \(count)"))
+        dashboard.press(.up)
+        #expect(dashboard.screen.contains("\(count - 20) to \(count - 1) of \(count)"))
     }
 }

@@ -1,14 +1,14 @@
 import Basics
 import Canvas
-import TextColumns
 import Effort
 import KeyValue
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Script
-import TestSupport
 import Testing
+import TestSupport
+import TextColumns
 
 @testable import Dashboard
 @testable import DashboardState
@@ -31,39 +31,39 @@ struct KeyTableTests {
         "/", "Esc", "q", "b", "a", "D", "V", "C", "O", "E", "2",
     ]
 
-    private func start(isPast: Bool) -> Stage {
-        var stage = Stage.scene(rows: 24, columns: 80)
+    private func start(isPast: Bool) -> TestDashboard {
+        var dashboard = TestDashboard.scene(rows: 24, columns: 80)
         for number in 1...2 as ClosedRange<UInt64> {
             let write = Request.write(.set(key: "y".bytes, value: "\(number)".bytes))
-            stage.emit(.called(ClientCall(client: "c1", call: number, request: write)))
-            stage.emit(.returned(ClientReturn(client: "c1", call: number, result: .ok)))
+            dashboard.emit(.called(ClientCall(client: "c1", call: number, request: write)))
+            dashboard.emit(.returned(ClientReturn(client: "c1", call: number, result: .ok)))
         }
-        stage.type("b")
-        if isPast { stage.press(.left, .left, .left) }
-        return stage
+        dashboard.type("b")
+        if isPast { dashboard.press(.left, .left, .left) }
+        return dashboard
     }
 
     /// The parts of the dashboard's state that these keys can change.
-    private func facts(of stage: Stage) -> [String] {
-        let (run, viewport) = (stage.model.run, stage.model.run.viewport)
+    private func facts(of dashboard: TestDashboard) -> [String] {
+        let (run, viewport) = (dashboard.model.run, dashboard.model.run.viewport)
         func text(_ value: Any?) -> String { value.map { "\($0)" } ?? "none" }
         return [
             "view \(text(viewport.lens))", "focus \(viewport.isOnMessages ? "messages" : "\(viewport.focus)")",
-            "enlarged \(viewport.isZoomed)", "details \(stage.model.setup.display.showsDetails)",
+            "enlarged \(viewport.isZoomed)", "details \(dashboard.model.setup.display.showsDetails)",
             "clients \(viewport.showsClients)", "node \(viewport.selected)", "past \(text(run.past?.index))",
             "entry \(text(viewport.chosenEntry))", "fate of \(text(viewport.entry?.index))",
             "key \(String(decoding: viewport.keyList.chosen, as: UTF8.self))",
             "line \(text(viewport.chosenLine?.index))",
             "events back \(viewport.eventsBack)", "call \(viewport.chosenCall)", "chart \(viewport.chartZoom)",
-            "open \(text(stage.model.overlays.top.map { type(of: $0) }))", "says '\(run.notice.text)'",
+            "open \(text(dashboard.model.overlays.top.map { type(of: $0) }))", "says '\(run.notice.text)'",
         ]
     }
 
-    private func labels(of stage: Stage) -> [String] {
-        let rows = stage.screen.split(separator: "\n")
+    private func labels(of dashboard: TestDashboard) -> [String] {
+        let rows = dashboard.screen.split(separator: "\n")
         let frames = rows.dropFirst().dropLast().filter { $0.contains("Esc back") || $0.contains("1-5 ") }
         let words = (frames + rows.suffix(1)).map { $0.split { " ─╰╯".contains($0) }.joined(separator: " ") }
-        let help = Surface.help.buttons(at: stage.model.moment).filter { KeyTableTests.keys.contains($0.name) }
+        let help = Surface.help.buttons(at: dashboard.model.moment).filter { KeyTableTests.keys.contains($0.name) }
         return words.map { "offers: \($0)" } + [
             "help: " + help.map { "\($0.name) \($0.effect)" }.joined(separator: "; ")
         ]
@@ -73,13 +73,13 @@ struct KeyTableTests {
     func table(isPast: Bool) throws {
         var lines: [String] = []
         for (place, way) in KeyTableTests.places {
-            var stage = start(isPast: isPast)
-            for name in way { stage.press(try #require(Key(named: name))) }
-            lines += ["== \(place)"] + labels(of: stage)
+            var dashboard = start(isPast: isPast)
+            for name in way { dashboard.press(try #require(Key(named: name))) }
+            lines += ["== \(place)"] + labels(of: dashboard)
             for name in KeyTableTests.keys {
-                var after = stage
+                var after = dashboard
                 let effects = after.press(try #require(Key(named: name))).map { "\($0)".prefix { $0 != "(" } }
-                let changes = facts(of: after).filter { !facts(of: stage).contains($0) && $0 != "says ''" }
+                let changes = facts(of: after).filter { !facts(of: dashboard).contains($0) && $0 != "says ''" }
                 lines.append("\(name): " + (changes + effects.map { "effect \($0)" }).joined(separator: ", "))
             }
         }

@@ -1,13 +1,13 @@
 import Canvas
 import ClusterControl
 import Effort
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 import ScreenSupport
 import Script
-import TestSupport
 import Testing
+import TestSupport
 
 @testable import Dashboard
 @testable import DashboardState
@@ -17,11 +17,11 @@ import Testing
 struct KeyboardTests {
     /// A dashboard with a leader, and a keyboard whose clock the test moves.
     private struct Typist {
-        var stage = Stage(5, showsDetails: false)
+        var dashboard = TestDashboard(5, showsDetails: false)
         var effects: [Effect] = []
         private var now: Int64 = 10_000_000_000
 
-        init() { stage.act { $0.elect(NodeID(1)) } }
+        init() { dashboard.act { $0.elect(NodeID(1)) } }
 
         /// Types each letter this many milliseconds after the one before.
         mutating func type(_ text: String, every milliseconds: Int64 = 140) {
@@ -30,15 +30,15 @@ struct KeyboardTests {
 
         mutating func press(_ key: Key, after milliseconds: Int64) {
             wait(milliseconds)
-            stage.update(.typed(key, at: now))
-            effects += stage.effects
+            dashboard.update(.typed(key, at: now))
+            effects += dashboard.effects
         }
 
         mutating func wait(_ milliseconds: Int64 = 1_000) {
             now += milliseconds * 1_000_000
-            guard let deadline = stage.model.keyDeadline, deadline <= now else { return }
-            stage.update(.silence)
-            effects += stage.effects
+            guard let deadline = dashboard.model.keyDeadline, deadline <= now else { return }
+            dashboard.update(.silence)
+            effects += dashboard.effects
         }
 
         var commands: [String] {
@@ -57,11 +57,11 @@ struct KeyboardTests {
         ]))
     func withoutColon(line: String, command: String) {
         var typist = Typist()
-        let display = typist.stage.model.setup.display
+        let display = typist.dashboard.model.setup.display
         typist.type(line + "\n")
         typist.wait()
         #expect(typist.commands == [command])
-        #expect(!typist.stage.model.screen.isAnythingOpen && typist.stage.model.setup.display == display)
+        #expect(!typist.dashboard.model.screen.isAnythingOpen && typist.dashboard.model.setup.display == display)
         #expect(!typist.effects.contains { if case .start? = $0.successor { true } else { false } })
     }
 
@@ -69,8 +69,8 @@ struct KeyboardTests {
     func mixedCase(keys: String) {
         var typist = Typist()
         typist.type(keys)
-        #expect(!typist.stage.model.screen.keyBar.contains("Enter: run"))
-        #expect(typist.stage.model.screen.typedLine == nil)
+        #expect(!typist.dashboard.model.screen.keyBar.contains("Enter: run"))
+        #expect(typist.dashboard.model.screen.typedLine == nil)
     }
 
     @Test("no name of a command acts as keys, apart from quit", .long)
@@ -82,7 +82,7 @@ struct KeyboardTests {
             var typist = Typist()
             typist.type(name + " ")
             typist.wait()
-            #expect(typist.commands.isEmpty && typist.stage.model.screen.typedLine?.text == name + " ", "\(name)")
+            #expect(typist.commands.isEmpty && typist.dashboard.model.screen.typedLine?.text == name + " ", "\(name)")
         }
     }
 
@@ -90,7 +90,7 @@ struct KeyboardTests {
     func afterWaiting() {
         var typist = Typist()
         typist.type("ix")
-        typist.stage.emit(.node(NodeID(1), Term(1), .stopped(NodeStopped(how: .kill))))
+        typist.dashboard.emit(.node(NodeID(1), Term(1), .stopped(NodeStopped(how: .kill))))
         typist.wait(100)
         #expect(typist.commands == ["isolate 1", "revive 1"])
     }
@@ -101,7 +101,7 @@ struct KeyboardTests {
         var typist = Typist()
         typist.type("?")
         for _ in 1...2 { typist.press(.mouse(Mouse(.press, row: 23, column: 77)), after: gap) }
-        #expect(!typist.stage.model.screen.isAnythingOpen)
+        #expect(!typist.dashboard.model.screen.isAnythingOpen)
         #expect(typist.effects.contains(.quit) == (gap == 500))
     }
 
@@ -110,7 +110,7 @@ struct KeyboardTests {
         var typist = Typist()
         typist.type(line)
         typist.wait()
-        #expect(typist.commands.isEmpty && typist.stage.model.screen.typedLine?.text == line)
+        #expect(typist.commands.isEmpty && typist.dashboard.model.screen.typedLine?.text == line)
     }
 
     @Test(
@@ -136,8 +136,8 @@ struct KeyboardTests {
         timed.type(keys, every: gap)
         timed.wait()
         var plain = Typist()
-        #expect(timed.effects == plain.stage.type(keys))
-        #expect(timed.stage.screen == plain.stage.screen)
+        #expect(timed.effects == plain.dashboard.type(keys))
+        #expect(timed.dashboard.screen == plain.dashboard.screen)
     }
 
     @Test("a command that is typed over a page returns to the page")
@@ -146,7 +146,7 @@ struct KeyboardTests {
         typist.type("a")
         typist.wait(3_000)
         typist.type("set x 1\n")
-        #expect(typist.commands == ["set x 1"] && typist.stage.model.run.viewport.focus == .clients)
+        #expect(typist.commands == ["set x 1"] && typist.dashboard.model.run.viewport.focus == .clients)
     }
 
     @Test(
@@ -159,7 +159,7 @@ struct KeyboardTests {
         typist.type(String(repeating: "r", count: repeats), every: gap)
         typist.wait()
         #expect(typist.effects.isEmpty)
-        #expect(typist.stage.screen.contains("Nothing was done"))
+        #expect(typist.dashboard.screen.contains("Nothing was done"))
         typist.type("rr")
         #expect(typist.effects.isEmpty)
         typist.wait(300)
@@ -169,10 +169,10 @@ struct KeyboardTests {
     @Test("a held Enter doesn't answer the question before a new cluster")
     func heldEnter() {
         var typist = Typist()
-        typist.stage.write(1...1)
+        typist.dashboard.write(1...1)
         typist.type(":nodes 3\n\n\n\n", every: 30)
         typist.wait()
-        #expect(typist.stage.screen.contains("Start 3 new nodes? That deletes all data."))
+        #expect(typist.dashboard.screen.contains("Start 3 new nodes? That deletes all data."))
         #expect(!typist.effects.contains(.newCluster(3)))
         typist.type("y")
         #expect(typist.effects.contains(.newCluster(3)))

@@ -1,12 +1,12 @@
 import Canvas
 import Effort
 import Lessons
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Script
-import TestSupport
 import Testing
+import TestSupport
 
 @testable import Dashboard
 @testable import DashboardState
@@ -14,37 +14,37 @@ import Testing
 
 /// The time diagram, a node's view and the checks, as the keys and the lessons open them.
 struct LensTests {
-    private var stage = Stage.scene(rows: 24, columns: 80)
+    private var dashboard = TestDashboard.scene(rows: 24, columns: 80)
 
     @Test("a key opens its view and closes it, and a closed view keeps nothing", arguments: ["D", "V", "C"])
     mutating func toggles(key: String) {
-        let before = stage.screen
-        stage.type(key)
-        #expect(stage.screen != before && (stage.model.run.chronicle.diagramLog == nil) == (key == "V"))
-        stage.type(key)
-        #expect(stage.screen == before && stage.model.run.chronicle.diagramLog == nil)
-        stage.type(key)
-        stage.press(.escape)
-        #expect(stage.screen == before)
+        let before = dashboard.screen
+        dashboard.type(key)
+        #expect(dashboard.screen != before && (dashboard.model.run.derived.diagramLog == nil) == (key == "V"))
+        dashboard.type(key)
+        #expect(dashboard.screen == before && dashboard.model.run.derived.diagramLog == nil)
+        dashboard.type(key)
+        dashboard.press(.escape)
+        #expect(dashboard.screen == before)
     }
 
     @Test("the diagram stays while keys act, and follows Left and Right", .long)
     mutating func follows() throws {
-        stage.type("D2x:screenshot a.svg\n")
-        #expect(stage.effects.contains(.screen(.screenshot("a.svg"))) && stage.model.moment.lens == .time)
-        let count = try #require(stage.model.moment.timeDiagram).arrows.count
-        for _ in 1...20 { stage.press(.left) }
-        #expect(try #require(stage.model.moment.timeDiagram).arrows.count < count)
-        for _ in 1...20 { stage.press(.right) }
-        #expect(stage.model.moment.timeDiagram?.arrows.count == count)
+        dashboard.type("D2x:screenshot a.svg\n")
+        #expect(dashboard.effects.contains(.screen(.screenshot("a.svg"))) && dashboard.model.moment.lens == .time)
+        let count = try #require(dashboard.model.moment.timeDiagram).arrows.count
+        for _ in 1...20 { dashboard.press(.left) }
+        #expect(try #require(dashboard.model.moment.timeDiagram).arrows.count < count)
+        for _ in 1...20 { dashboard.press(.right) }
+        #expect(dashboard.model.moment.timeDiagram?.arrows.count == count)
     }
 
     @Test("the screenshot of a view has the view, and no keys")
     mutating func screenshot() {
-        #expect(stage.model.screen.screenshot.text == stage.screen)
-        stage.type("D")
-        #expect(stage.screen.contains("? help") && !stage.model.screen.screenshot.text.contains("? help"))
-        #expect(stage.model.screen.screenshot.text.contains("not to scale"))
+        #expect(dashboard.model.screen.screenshot.text == dashboard.screen)
+        dashboard.type("D")
+        #expect(dashboard.screen.contains("? help") && !dashboard.model.screen.screenshot.text.contains("? help"))
+        #expect(dashboard.model.screen.screenshot.text.contains("not to scale"))
     }
 
     @Test("Left and Right go through the same decisions, and a digit selects one node's decisions")
@@ -73,15 +73,15 @@ struct LensTests {
 
     @Test("no row beside a node's view reveals a fault of another node")
     func hides() {
-        let faults: [(inout Stage) -> Void] = [
+        let faults: [(inout TestDashboard) -> Void] = [
             { $0.act { $0.crash(NodeID(2)) } }, { $0.emit(.link(3, 2, isCut: true)) },
             { $0.emit(.node(NodeID(2), Term(2), .paused)) },
         ]
         let screens = faults.map { fault in
-            var stage = stage
-            stage.type("3V")
-            fault(&stage)
-            return stage.model.view()
+            var dashboard = dashboard
+            dashboard.type("3V")
+            fault(&dashboard)
+            return dashboard.model.view()
         }
         #expect(Set(screens).count == 1)
     }
@@ -91,13 +91,15 @@ struct LensTests {
         var settings = Settings()
         settings.rules[.majorityElects] = false
         settings.options.preVote = false
-        stage = Stage(5, settings: settings)
-        stage.act { $0.elect(NodeID(1)) }
-        stage.write(1...3)
-        #expect(stage.screen.contains("n1 skips the rule majorityElects for the first time"))
-        var other = stage
-        stage.type("C")
-        #expect(stage.screen.contains("SKIPPED  Has a majority said yes?") && stage.screen.contains("I have 2 votes."))
+        dashboard = TestDashboard(5, settings: settings)
+        dashboard.act { $0.elect(NodeID(1)) }
+        dashboard.write(1...3)
+        #expect(dashboard.screen.contains("n1 skips the rule majorityElects for the first time"))
+        var other = dashboard
+        dashboard.type("C")
+        #expect(
+            dashboard.screen.contains("SKIPPED  Has a majority said yes?")
+                && dashboard.screen.contains("I have 2 votes."))
         other.type("!")
         let line = try #require(
             RulesPage(moment: other.model.moment).lines(columns: 78).firstIndex {
@@ -105,7 +107,7 @@ struct LensTests {
             })
         for _ in 0..<line { other.press(.down) }
         other.press(.enter)
-        #expect(other.model.run.shownChecks == stage.model.run.shownChecks)
+        #expect(other.model.run.shownChecks == dashboard.model.run.shownChecks)
     }
 
     @Test("the page of a message has its receiver's checks, also of a heartbeat")
@@ -113,7 +115,7 @@ struct LensTests {
         var lesson = try PlayedLesson(try #require(Lesson(named: "stale-read")), rows: 24, columns: 80)
         _ = lesson.next()
         try lesson.perform(.speed(1))
-        let timeline = lesson.model.run.chronicle.timeline
+        let timeline = lesson.model.run.derived.timeline
         let index = try #require(
             timeline.lastIndex { event in
                 guard case .sent(let sent) = event.kind else { return false }
@@ -127,7 +129,7 @@ struct LensTests {
 
     @Test("the checks of another program's node have only what its answer proves")
     func foreign() throws {
-        var stage = EtcdStage()
+        var dashboard = EtcdDashboard()
         func ask(_ number: UInt64, term: UInt64, answeredIn later: UInt64, isGranted: Bool) throws -> [Checks.Answer] {
             var request = RecordedMessage(
                 .voteRequest, named: "MsgVote", from: NodeID(1), to: NodeID(2), term: Term(term))
@@ -135,12 +137,12 @@ struct LensTests {
             var answer = RecordedMessage(
                 .voteResponse, named: "MsgVoteResp", from: NodeID(2), to: NodeID(1), term: Term(later))
             answer.isGranted = isGranted
-            stage.emit(.sent(MessageSent(number: number, message: request, bytes: [], due: nil)))
-            stage.emit(.delivered(MessageDelivered(number: number, from: NodeID(1), to: NodeID(2))))
-            stage.emit(.sent(MessageSent(number: number + 1, message: answer, bytes: [], due: nil)))
-            return try #require(stage.model.run.shownChecks).steps.map(\.answer)
+            dashboard.emit(.sent(MessageSent(number: number, message: request, bytes: [], due: nil)))
+            dashboard.emit(.delivered(MessageDelivered(number: number, from: NodeID(1), to: NodeID(2))))
+            dashboard.emit(.sent(MessageSent(number: number + 1, message: answer, bytes: [], due: nil)))
+            return try #require(dashboard.model.run.shownChecks).steps.map(\.answer)
         }
-        stage.type("C")
+        dashboard.type("C")
         #expect(try ask(1, term: 1, answeredIn: 1, isGranted: true) == [.yes, .unknown, .unknown])
         #expect(try ask(3, term: 2, answeredIn: 2, isGranted: false) == [.unknown, .unknown, .unknown])
         #expect(try ask(5, term: 3, answeredIn: 4, isGranted: false) == [.no])

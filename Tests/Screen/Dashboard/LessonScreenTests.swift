@@ -4,9 +4,9 @@ import Explanations
 import Foundation
 import KeyValue
 import Lessons
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 import ScreenSupport
 import Script
 import Testing
@@ -49,13 +49,13 @@ struct LessonScreenTests {
         var brokenSteps: Set<Int> = []
         while played.next() != nil {
             let moment = played.model.moment
-            if Verdict(moment).safety == .broken { brokenSteps.insert(try #require(moment.presentation).step) }
+            if SafetyVerdict(moment).safety == .broken { brokenSteps.insert(try #require(moment.activeLesson).step) }
         }
         var model = played.model
-        #expect(!brokenSteps.isEmpty && Verdict(model.moment).safety == .holds)
-        for step in (1..<(try #require(model.moment.presentation).step)).reversed() {
+        #expect(!brokenSteps.isEmpty && SafetyVerdict(model.moment).safety == .holds)
+        for step in (1..<(try #require(model.moment.activeLesson).step)).reversed() {
             _ = model.update(.key(.character("p")))
-            #expect(model.moment.presentation?.step == step)
+            #expect(model.moment.activeLesson?.step == step)
             #expect(model.view().text.contains("NOT SAFE") == brokenSteps.contains(step), "step \(step)")
         }
     }
@@ -121,7 +121,7 @@ struct LessonScreenTests {
         if !Set(words).isDisjoint(with: ["client", "clients", "ok"]),
             !calls.isEmpty
         {
-            needed.append(model.run.presentation?.promises == nil ? calls : ["promised"])
+            needed.append(model.run.activeLesson?.acknowledgedWrites == nil ? calls : ["promised"])
         }
         // A sentence names only nodes that exist, unless it announces them.
         if !slide.text.contains("Next"), !slide.text.hasPrefix("Suppose") {

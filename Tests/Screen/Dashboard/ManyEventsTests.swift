@@ -1,10 +1,10 @@
 import Canvas
 import ClusterControl
 import KeyValue
-import ScreenContent
 import RaftCore
 import RaftEvents
 import RaftSimulator
+import ScreenContent
 import Script
 import Testing
 
@@ -93,10 +93,10 @@ struct ManyEventsTests {
     func quietChapters() throws {
         var whole = Model(setup, ClusterTraits())
         var divided = whole
-        divided.run.chronicle = Chronicle(bytesMax: 1 << 30, chapterBytes: 200 * Event.weightMin)
+        divided.run.derived = DerivedState(bytesMax: 1 << 30, chapterBytes: 200 * Event.weightMin)
         show(events, in: &whole)
         show(events, in: &divided)
-        #expect(divided.run.chronicle.timeline.chapter(at: events.count - 1).first > 1_000)
+        #expect(divided.run.derived.timeline.chapter(at: events.count - 1).first > 1_000)
         _ = (whole.update(.key(.character("D"))), divided.update(.key(.character("D"))))
         for index in [events.count - 1, events.count / 2, 150] {
             _ = (whole.update(.pointed(.event(index))), divided.update(.pointed(.event(index))))

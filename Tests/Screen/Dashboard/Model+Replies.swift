@@ -8,14 +8,14 @@ import Script
 
 extension Model {
     /// Starts a script on a new cluster like the present one.
-    mutating func presentOnNewCluster(_ script: Script, _ start: Start) {
+    mutating func presentOnNewCluster(_ script: Script, _ start: ActivityStart) {
         _ = update(.replaced(Replacement(by: .start(start)), run.traits, faults: present.userFaults))
         _ = update(.presenting(script, start))
     }
 }
 
 extension Effect {
-    static func start(_ start: Start) -> Effect { .replace(Replacement(by: .start(start))) }
+    static func start(_ start: ActivityStart) -> Effect { .replace(Replacement(by: .start(start))) }
     static func lesson(_ name: String, step: Int) -> Effect { .replace(Replacement(by: .lesson(name, step: step))) }
     static func newCluster(_ nodes: Int) -> Effect { .replace(Replacement(by: .newCluster(nodes))) }
 

@@ -1,9 +1,9 @@
 import EffectRunner
 import Effort
 import KeyValue
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Testing
 
 @testable import Dashboard
@@ -45,7 +45,7 @@ struct PaceTests {
             var film = Film(nodes: nodes, seed: seed)
             film.type(mode, andWait: 3)
             let old = try #require(film.model.present.leader)
-            let start = film.model.run.chronicle.timeline.endIndex
+            let start = film.model.run.derived.timeline.endIndex
             film.type("X")
             if film.wait(until: { ($0.model.present.leader?.term ?? .zero) > old.term }) <= 10 { quick += 1 }
             let new = try #require(film.model.present.leader)

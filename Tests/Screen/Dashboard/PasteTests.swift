@@ -1,43 +1,43 @@
-import RaftEvents
-import TestSupport
 import Canvas
 import ClusterControl
 import KeyValue
 import RaftCore
+import RaftEvents
 import Testing
+import TestSupport
 
 @testable import Dashboard
 
 struct PasteTests {
-    private func stage() -> Stage {
-        var stage = Stage(3)
-        stage.act { $0.elect(NodeID(2)) }
-        return stage
+    private func dashboard() -> TestDashboard {
+        var dashboard = TestDashboard(3)
+        dashboard.act { $0.elect(NodeID(2)) }
+        return dashboard
     }
 
-    private func line(_ stage: Stage) -> String {
-        guard let prompt = stage.model.overlays.top?.traits.prompt else { return "" }
+    private func line(_ dashboard: TestDashboard) -> String {
+        guard let prompt = dashboard.model.overlays.top?.traits.prompt else { return "" }
         return prompt.line.line
     }
 
     @Test("pasted lines wait in the prompt, and each Enter runs the next")
     func pasting() {
-        var stage = stage()
-        stage.type(":")
-        #expect(stage.press(.paste("kill 1 3\r\nset x\t1\n\u{1b}")) == [])
-        #expect(stage.screen.contains("kill 1 3") && stage.screen.contains("set x 1"))
-        #expect(stage.press(.enter).last == .perform(.nodes(.kill, [.node(NodeID(1)), .node(NodeID(3))])))
+        var dashboard = dashboard()
+        dashboard.type(":")
+        #expect(dashboard.press(.paste("kill 1 3\r\nset x\t1\n\u{1b}")) == [])
+        #expect(dashboard.screen.contains("kill 1 3") && dashboard.screen.contains("set x 1"))
+        #expect(dashboard.press(.enter).last == .perform(.nodes(.kill, [.node(NodeID(1)), .node(NodeID(3))])))
         let request = Request.write(.set(key: "x".bytes, value: "1".bytes))
-        #expect(stage.press(.enter).last == .perform(.client(ClientCommand(request))))
-        #expect(stage.type("2x") == [.perform(.nodes(.kill, [.node(NodeID(2))]))], "the prompt is closed")
+        #expect(dashboard.press(.enter).last == .perform(.client(ClientCommand(request))))
+        #expect(dashboard.type("2x") == [.perform(.nodes(.kill, [.node(NodeID(2))]))], "the prompt is closed")
     }
 
     @Test("a pasted table becomes one command, with the note on a guess")
     func table() {
-        var stage = stage()
-        stage.press(.paste("Server ID\t1\t2\nMachine 1\t1\t2\nMachine 2\t1\t\n"))
-        #expect(line(stage) == "futures 1,2 1 names=Machine1,Machine2")
-        #expect(stage.screen.contains("'Server ID' is read as the header"))
+        var dashboard = dashboard()
+        dashboard.press(.paste("Server ID\t1\t2\nMachine 1\t1\t2\nMachine 2\t1\t\n"))
+        #expect(line(dashboard) == "futures 1,2 1 names=Machine1,Machine2")
+        #expect(dashboard.screen.contains("'Server ID' is read as the header"))
     }
 
     @Test(
@@ -47,54 +47,54 @@ struct PasteTests {
             "```\npartition 1,2\nkill 3\n```", "1. partition 1,2\n2. kill 3",
         ])
     func commandsWithCommas(text: String) {
-        var stage = stage()
-        stage.type(":")
-        stage.press(.paste(text))
-        #expect(!line(stage).isEmpty && !line(stage).hasPrefix("futures"))
+        var dashboard = dashboard()
+        dashboard.type(":")
+        dashboard.press(.paste(text))
+        #expect(!line(dashboard).isEmpty && !line(dashboard).hasPrefix("futures"))
     }
 
     @Test("a pasted line with a mistake stays, with those after it")
     func pastingMistakes() {
-        var stage = stage()
-        stage.type(":")
-        stage.press(.paste("kil 1\nset x 1"), .enter)
-        stage.press(.home, .right, .right, .right, .character("l"))
-        #expect(stage.press(.enter).last == .perform(.nodes(.kill, [.node(NodeID(1))])))
-        #expect(stage.screen.contains("set x 1"))
-        #expect(stage.press(.escape) == [])
-        #expect(!stage.screen.contains("set x 1"))
+        var dashboard = dashboard()
+        dashboard.type(":")
+        dashboard.press(.paste("kil 1\nset x 1"), .enter)
+        dashboard.press(.home, .right, .right, .right, .character("l"))
+        #expect(dashboard.press(.enter).last == .perform(.nodes(.kill, [.node(NodeID(1))])))
+        #expect(dashboard.screen.contains("set x 1"))
+        #expect(dashboard.press(.escape) == [])
+        #expect(!dashboard.screen.contains("set x 1"))
     }
 
     @Test("pasted lines go on after one that opens something else")
     func pastingHelp() {
-        var stage = stage()
-        stage.type(":")
-        stage.press(.paste("help\n# a comment\nlesson\nkill 1"), .enter, .enter)
-        #expect(line(stage) == "kill 1")
-        #expect(stage.press(.enter).last == .perform(.nodes(.kill, [.node(NodeID(1))])))
+        var dashboard = dashboard()
+        dashboard.type(":")
+        dashboard.press(.paste("help\n# a comment\nlesson\nkill 1"), .enter, .enter)
+        #expect(line(dashboard) == "kill 1")
+        #expect(dashboard.press(.enter).last == .perform(.nodes(.kill, [.node(NodeID(1))])))
     }
 
     @Test("too long a pasted line is rejected as a whole")
     func longLine() {
-        var stage = stage()
-        stage.type(":")
-        stage.press(.paste("set x " + String(repeating: "a", count: 6_000)))
-        #expect(line(stage) == "" && stage.screen.contains("4096"))
+        var dashboard = dashboard()
+        dashboard.type(":")
+        dashboard.press(.paste("set x " + String(repeating: "a", count: 6_000)))
+        #expect(line(dashboard) == "" && dashboard.screen.contains("4096"))
     }
 
     @Test("outside the prompt, pasted text and letters with Alt do nothing", arguments: ["", "c", "o", "s", "b"])
     func pastingElsewhere(opening: String) {
-        var stage = stage()
-        stage.type(opening)
-        #expect(stage.press(.paste("x\nq\nr\nr"), .alt("x"), .alt("q")) == [])
-        #expect(stage.screen.contains("press : first"))
+        var dashboard = dashboard()
+        dashboard.type(opening)
+        #expect(dashboard.press(.paste("x\nq\nr\nr"), .alt("x"), .alt("q")) == [])
+        #expect(dashboard.screen.contains("press : first"))
     }
 
     @Test("Alt moves by a word at the prompt")
     func words() {
-        var stage = stage()
-        stage.type(":set greeting hello")
-        stage.press(.alt("b"), .alt("b"), .alt("d"), .character("y"), .alt("f"), .character("!"), .alt("z"))
-        #expect(line(stage) == "set y hello!")
+        var dashboard = dashboard()
+        dashboard.type(":set greeting hello")
+        dashboard.press(.alt("b"), .alt("b"), .alt("d"), .character("y"), .alt("f"), .character("!"), .alt("z"))
+        #expect(line(dashboard) == "set y hello!")
     }
 }

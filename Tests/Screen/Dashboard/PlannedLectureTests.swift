@@ -46,7 +46,7 @@ struct PlannedLectureTests {
             }
             guard lines.contains(where: { !$0.hasPrefix("raft-tui ") }) else { continue }
             var played = try PlayedLesson(lesson, rows: 24, columns: 80)
-            while played.model.run.presentation?.slides.count ?? 0 < note.step {
+            while played.model.run.activeLesson?.slides.count ?? 0 < note.step {
                 guard played.next() != nil else { throw CommandError("no step \(note.step)") }
             }
             for line in lines where !line.hasPrefix("raft-tui ") {
@@ -66,9 +66,10 @@ struct PlannedLectureTests {
         let choices = [2: 1 + number % 4, 3: 1 + number / 4, 5: 1 + number / 2 % 3, 7: last]
         let lesson = try #require(Lesson(named: "break-it"))
         var played = try PlayedLesson(lesson, rows: 24, columns: 80, seed: UInt64(number), choices: choices)
-        var counts: [Promises.Count] = []
+        var counts: [AcknowledgedWrites.Count] = []
         while let slide = played.next() {
-            guard case .sentence = slide, let count = played.model.run.presentation?.promises?.count(at: .max) else {
+            guard case .sentence = slide, let count = played.model.run.activeLesson?.acknowledgedWrites?.count(at: .max)
+            else {
                 continue
             }
             #expect(count.promised == played.model.present.acknowledgedWrites)

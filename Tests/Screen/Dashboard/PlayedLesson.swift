@@ -20,12 +20,12 @@ struct PlayedLesson {
         let script = try lesson.script()
         cluster = SimulatedCluster(
             .init(nodes: script.nodes ?? 5, seed: seed, latency: .milliseconds(10) ... .milliseconds(30)))
-        player = Player(script, performance: Performance(pace: Performance.defaultPace))
-        player.performance?.choices = choices
+        player = Player(script, pacing: PlayerPacing(pace: PlayerPacing.defaultPace))
+        player.pacing?.choices = choices
         model = Model(
-            Setup(size: Size(rows: rows, columns: columns), speed: ClockSpeed(rate: Performance.defaultPace)),
+            Setup(size: Size(rows: rows, columns: columns), speed: ClockSpeed(rate: PlayerPacing.defaultPace)),
             ClusterTraits())
-        model.presentOnNewCluster(script, Start(Subject(named: lesson.name), step: 1))
+        model.presentOnNewCluster(script, ActivityStart(ActivitySubject(named: lesson.name), step: 1))
     }
 
     /// The lines that the cluster has refused.
@@ -44,7 +44,7 @@ struct PlayedLesson {
 
     /// Goes to the next slide, or from a question to its answer. Returns it; `nil` at the end of the lesson.
     mutating func next() -> Slide? {
-        if player.performance?.slides.isEmpty == false { player.next() }
+        if player.pacing?.slides.isEmpty == false { player.next() }
         while true {
             let events = cluster.takeEvents()
             player.handle(events)
@@ -52,7 +52,7 @@ struct PlayedLesson {
             let step = player.advance(on: cluster)
             let isWaiting = player.slide != nil && player.work == nil
             let phase: LessonState.Phase = isWaiting ? .waitingForPresenter : .playing(awaiting: player.work ?? "")
-            _ = model.update(.progress(PresentationProgress(slides: player.performance?.slides ?? [], phase)))
+            _ = model.update(.progress(LessonProgress(slides: player.pacing?.slides ?? [], phase)))
             switch step {
             case .finished: return nil
             case .waiting(let moment):

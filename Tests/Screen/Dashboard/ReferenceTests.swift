@@ -27,7 +27,7 @@ struct ReferenceTests {
             (Page.rules, "the rules"), (.messages, "messages"), (.audience, "the audience (`A`)"), (.options, ""),
         ])
     func pages(page: Page, place: String) throws {
-        var model = Stage(3).model
+        var model = TestDashboard(3).model
         model.overlays.open(page)
         #expect(try keysOfOverlay(in: model) == documentedKeys(for: ["any page or list", "any page", place]))
     }
@@ -36,8 +36,8 @@ struct ReferenceTests {
         "the reference has exactly the keys of each list",
         arguments: [("s", "the course"), ("F", "the questions (`F`)")])
     func lists(key: String, place: String) throws {
-        var stage = Stage(3)
-        stage.type(key)
-        #expect(try keysOfOverlay(in: stage.model) == documentedKeys(for: ["any page or list", place]))
+        var dashboard = TestDashboard(3)
+        dashboard.type(key)
+        #expect(try keysOfOverlay(in: dashboard.model) == documentedKeys(for: ["any page or list", place]))
     }
 }

@@ -1,15 +1,15 @@
+import BrowserDrawing
 import Canvas
 import ClusterControl
 import Effort
 import Foundation
 import Lessons
 import PageLinks
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Script
 import Testing
-import BrowserDrawing
 
 @testable import Dashboard
 @testable import DashboardState
@@ -27,11 +27,11 @@ struct SceneTests {
 
     @Test("the scene is JSON in every view, with users' text as text", arguments: ["", "D", "V", "C"])
     func json(key: String) throws {
-        var stage = Stage.scene(rows: 24, columns: 80)
-        stage.write(20...20, to: "\"<\\\n")
-        stage.type("b" + key)
+        var dashboard = TestDashboard.scene(rows: 24, columns: 80)
+        dashboard.write(20...20, to: "\"<\\\n")
+        dashboard.type("b" + key)
         let parts =
-            try JSONSerialization.jsonObject(with: Data(text(of: stage.model.screen.scene).utf8)) as? [String: Any]
+            try JSONSerialization.jsonObject(with: Data(text(of: dashboard.model.screen.scene).utf8)) as? [String: Any]
         #expect((parts?["network"] is NSNull) != key.isEmpty && (parts?["lens"] is NSNull) == key.isEmpty)
     }
 
@@ -73,10 +73,10 @@ struct SceneTests {
     func choice(number: Int) throws {
         var model = try question().model
         #expect(model.update(.pointed(.choice(number))) == [.turnPage])
-        var slides = try #require(model.run.presentation).slides.map(\.slide)
+        var slides = try #require(model.run.activeLesson).slides.map(\.slide)
         guard case .question(let question, _) = slides.removeLast() else { return #expect(Bool(false)) }
         slides.append(.question(question, isAnswered: true))
-        _ = model.update(.progress(PresentationProgress(slides: slides, .waitingForPresenter)))
+        _ = model.update(.progress(LessonProgress(slides: slides, .waitingForPresenter)))
         #expect(model.screen.scene.step?.remark.hasPrefix(number == 4 ? "That is right" : "Not quite") == true)
         #expect(model.update(.pointed(.choice(2))).isEmpty)
     }
@@ -98,7 +98,7 @@ struct SceneTests {
         #expect(model.update(.key(.enter)).map(\.successor) == [.lesson("faq-14", step: 4)])
         #expect(model.classroom.plan.origin == Bookmark(lesson: "split-brain", number: 3))
         let answer = try #require(Lesson(named: "faq-14")).script()
-        model.presentOnNewCluster(answer, Start(Subject(named: "faq-14"), step: 4))
+        model.presentOnNewCluster(answer, ActivityStart(ActivitySubject(named: "faq-14"), step: 4))
         #expect(LessonStep(model.moment)?.number == 1 && LessonStep(model.moment)?.count == 4)
         model.leaveActivity()
         #expect(model.view().text.contains("n goes back to step 3 of split-brain"))
@@ -106,25 +106,25 @@ struct SceneTests {
 
     @Test("the ruler goes back to a place, and its last place is the present")
     func ruler() {
-        var stage = Stage.scene(rows: 24, columns: 80)
-        stage.write(11...30, every: .seconds(1))
-        stage.update(.pointed(.moment(Ruler.places / 2)))
-        #expect(stage.model.run.past != nil && stage.model.screen.scene.rate == 0)
-        #expect((Ruler.places / 4...Ruler.places / 2).contains(stage.model.screen.ruler?.place ?? 0))
-        stage.update(.pointed(.moment(Ruler.places - 1)))
-        #expect(stage.model.run.past == nil)
+        var dashboard = TestDashboard.scene(rows: 24, columns: 80)
+        dashboard.write(11...30, every: .seconds(1))
+        dashboard.update(.pointed(.moment(Ruler.places / 2)))
+        #expect(dashboard.model.run.past != nil && dashboard.model.screen.scene.rate == 0)
+        #expect((Ruler.places / 4...Ruler.places / 2).contains(dashboard.model.screen.ruler?.place ?? 0))
+        dashboard.update(.pointed(.moment(Ruler.places - 1)))
+        #expect(dashboard.model.run.past == nil)
     }
 
     @Test("a link offers the cuts that it lacks, and a cut link offers to heal")
     func links() {
-        var stage = Stage(3)
+        var dashboard = TestDashboard(3)
         func lines() -> [String?] {
-            stage.model.moment.buttons(forLinkOf: NodeID(1), and: NodeID(2)).map(\.command?.description)
+            dashboard.model.moment.buttons(forLinkOf: NodeID(1), and: NodeID(2)).map(\.command?.description)
         }
         #expect(lines() == ["cut 1-2", "cut 1>2", "cut 2>1"])
-        stage.emit(.link(1, 2, isCut: true))
+        dashboard.emit(.link(1, 2, isCut: true))
         #expect(lines() == ["heal 1-2", "cut 1-2"])
-        stage.emit(.link(2, 1, isCut: true))
+        dashboard.emit(.link(2, 1, isCut: true))
         #expect(lines() == ["heal 1-2"])
     }
 

@@ -8,14 +8,14 @@ import TestSupport
 
 /// A dashboard with a leader, which gets its keys as a terminal's bytes.
 struct TerminalUser {
-    private(set) var stage = Stage(5, showsDetails: false)
+    private(set) var dashboard = TestDashboard(5, showsDetails: false)
     private(set) var commands: [String] = []
     private var decoder = KeyDecoder()
     private var now: Int64 = 10_000_000_000
 
-    init() { stage.act { $0.elect(NodeID(1)) } }
+    init() { dashboard.act { $0.elect(NodeID(1)) } }
 
-    var line: String? { stage.model.screen.typedLine?.text }
+    var line: String? { dashboard.model.screen.typedLine?.text }
 
     /// Types one character after the other.
     mutating func type(_ text: String) { for letter in text { send(String(letter), andWait: 200) } }
@@ -25,11 +25,11 @@ struct TerminalUser {
         for key in decoder.decode(text.utf8, at: now) { update(.typed(key, at: now)) }
         now += milliseconds * 1_000_000
         for key in decoder.decode([], at: now) { update(.typed(key, at: now)) }
-        if let deadline = stage.model.keyDeadline, deadline <= now { update(.silence) }
+        if let deadline = dashboard.model.keyDeadline, deadline <= now { update(.silence) }
     }
 
     private mutating func update(_ message: DashboardMessage) {
-        stage.update(message)
-        for case .perform(let command) in stage.effects { commands.append("\(command)") }
+        dashboard.update(message)
+        for case .perform(let command) in dashboard.effects { commands.append("\(command)") }
     }
 }

@@ -1,11 +1,11 @@
-import TestSupport
 import Canvas
-import KeyValue
 import Explanations
+import KeyValue
 import RaftCore
 import RaftEvents
 import Script
 import Testing
+import TestSupport
 
 @testable import Dashboard
 @testable import DashboardState
@@ -19,45 +19,45 @@ struct ThemeTests {
         var style: Palette.Look
     }
 
-    private func looks(_ stage: Stage, row: Int, columns: Range<Int>) -> [Look] {
-        stage.model.view().row(row).dropFirst(columns.lowerBound).prefix(columns.count).map {
+    private func looks(_ dashboard: TestDashboard, row: Int, columns: Range<Int>) -> [Look] {
+        dashboard.model.view().row(row).dropFirst(columns.lowerBound).prefix(columns.count).map {
             Look(text: $0.text, style: Palette(.mono).look(of: $0.style))
         }
     }
 
     /// Each node's row in the table of nodes.
-    private func roles(_ stage: Stage) -> [[Look]] {
-        let heading = stage.model.moment.layout.nodeRows?.row ?? 0
-        return stage.model.run.clusterState.nodes.indices.map {
-            looks(stage, row: heading + 1 + $0, columns: 4..<stage.model.setup.size.columns)
+    private func roles(_ dashboard: TestDashboard) -> [[Look]] {
+        let heading = dashboard.model.moment.layout.nodeRows?.row ?? 0
+        return dashboard.model.run.clusterState.nodes.indices.map {
+            looks(dashboard, row: heading + 1 + $0, columns: 4..<dashboard.model.setup.size.columns)
         }
     }
 
     @Test("without colours every role looks different")
     func roles() {
-        var stage = Stage(5)
-        stage.act { $0.elect(NodeID(1)) }
-        stage.act { $0.crash(NodeID(3)) }
-        stage.emit(.node(NodeID(4), Term(1), .paused))
-        stage.act { bench in
+        var dashboard = TestDashboard(5)
+        dashboard.act { $0.elect(NodeID(1)) }
+        dashboard.act { $0.crash(NodeID(3)) }
+        dashboard.emit(.node(NodeID(4), Term(1), .paused))
+        dashboard.act { bench in
             bench.now = bench.now + .milliseconds(400)
             bench.reachDeadline(of: NodeID(2))
         }
         var settings = Settings()
         settings.options.preVote = false
-        var other = Stage(3, settings: settings)
+        var other = TestDashboard(3, settings: settings)
         other.act { $0.reachDeadline(of: NodeID(2)) }
         other.emit(.node(NodeID(3), .zero, .raft(.halted(.invariant("broken")))))
         // A leader, a pre-candidate, a node that is down, a paused one and a follower; then a candidate and a halted
         // node.
-        let all = roles(stage) + roles(other).dropFirst()
+        let all = roles(dashboard) + roles(other).dropFirst()
         #expect(Set(all).count == 7, "\(all.map { $0.map(\.text).joined() })")
     }
 
     @Test("without colours committed entries, uncommitted ones and those that are only on disk look different")
     func cells() {
-        let stage = Stage.scene(rows: 24, columns: 80)
-        let lines = stage.screen.split(separator: "\n", omittingEmptySubsequences: false)
+        let dashboard = TestDashboard.scene(rows: 24, columns: 80)
+        let lines = dashboard.screen.split(separator: "\n", omittingEmptySubsequences: false)
         // The leader has written entry 10, which isn't committed; n5 is down.
         let row = lines.firstIndex { $0.contains("n3 ★") && !$0.contains("LEADER") } ?? 0
         let down = lines.firstIndex { $0.hasPrefix(" n5 ") && !$0.contains("down") } ?? 0
@@ -67,26 +67,26 @@ struct ThemeTests {
 
     @Test("a rule that is off, a right answer and the selected line are marked by more than colour")
     func marks() throws {
-        var stage = Stage.scene(rows: 60, columns: 120)
-        stage.type("!")
-        let kept = stage.screen
+        var dashboard = TestDashboard.scene(rows: 60, columns: 120)
+        dashboard.type("!")
+        let kept = dashboard.screen
         var settings = Settings()
         settings.rules[.voteOncePerTerm] = false
-        stage.emit(.settings(SettingsChanged(settings)))
+        dashboard.emit(.settings(SettingsChanged(settings)))
         let rule = try #require(RuleLine.allCases.first { $0.rule == .voteOncePerTerm }).sentence
         let off = "OFF \(rule)"
-        #expect(stage.screen.contains(off) && !kept.contains(off))
-        #expect(stage.screen.contains("WITHOUT \(Rule.voteOncePerTerm.name)"))
+        #expect(dashboard.screen.contains(off) && !kept.contains(off))
+        #expect(dashboard.screen.contains("WITHOUT \(Rule.voteOncePerTerm.name)"))
         #expect(kept.contains("›"))
-        stage.press(.escape, .tab, .tab, .tab, .character("+"))
+        dashboard.press(.escape, .tab, .tab, .tab, .character("+"))
         let line =
-            stage.screen.split(separator: "\n", omittingEmptySubsequences: false).firstIndex {
+            dashboard.screen.split(separator: "\n", omittingEmptySubsequences: false).firstIndex {
                 $0.contains("n3 becomes leader")
             } ?? 0
-        stage.type("3")
-        let isSelected = looks(stage, row: line, columns: 1..<8)
-        stage.type("4")
-        #expect(looks(stage, row: line, columns: 1..<8) != isSelected, "the events of the selected node stand out")
+        dashboard.type("3")
+        let isSelected = looks(dashboard, row: line, columns: 1..<8)
+        dashboard.type("4")
+        #expect(looks(dashboard, row: line, columns: 1..<8) != isSelected, "the events of the selected node stand out")
     }
 
     @Test(
@@ -102,21 +102,21 @@ struct ThemeTests {
 
     @Test("T switches through the themes, also on pages, and a lesson keeps the chosen one")
     func key() {
-        var stage = Stage.scene(rows: 24, columns: 80)
-        #expect(stage.model.setup.display.theme == .dark)
-        #expect(stage.type("T") == [])
-        #expect(stage.model.setup.display.theme == .light)
-        #expect(stage.screen.contains("Colours: light (T: contrast)"))
-        stage.type("oT")
-        #expect(stage.model.setup.display.theme == .contrast)
-        #expect(stage.page == .options, "the page stays open")
-        stage.press(.escape)
-        stage.type(":T")
-        #expect(stage.model.setup.display.theme == .contrast, "in a line it is a letter")
-        stage.present(Script([]), Start(Subject(named: "test"), step: 1))
-        #expect(stage.model.setup.display.theme == .contrast)
-        stage.press(.escape)
-        stage.type("TT")
-        #expect(stage.model.setup.display.theme == .dark)
+        var dashboard = TestDashboard.scene(rows: 24, columns: 80)
+        #expect(dashboard.model.setup.display.theme == .dark)
+        #expect(dashboard.type("T") == [])
+        #expect(dashboard.model.setup.display.theme == .light)
+        #expect(dashboard.screen.contains("Colours: light (T: contrast)"))
+        dashboard.type("oT")
+        #expect(dashboard.model.setup.display.theme == .contrast)
+        #expect(dashboard.page == .options, "the page stays open")
+        dashboard.press(.escape)
+        dashboard.type(":T")
+        #expect(dashboard.model.setup.display.theme == .contrast, "in a line it is a letter")
+        dashboard.present(Script([]), ActivityStart(ActivitySubject(named: "test"), step: 1))
+        #expect(dashboard.model.setup.display.theme == .contrast)
+        dashboard.press(.escape)
+        dashboard.type("TT")
+        #expect(dashboard.model.setup.display.theme == .dark)
     }
 }

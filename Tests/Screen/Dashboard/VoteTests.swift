@@ -1,71 +1,71 @@
-import TestSupport
 import Canvas
 import KeyValue
 import Script
 import Testing
+import TestSupport
 
 @testable import Dashboard
 @testable import DashboardState
 
 /// Votes on a lesson's questions, and the summary at the end of a lecture.
 struct VoteTests {
-    private let presentation = LectureTests()
+    private let activeLesson = LectureTests()
 
     @Test("while a question is open, the number of votes and the countdown are three rows high in every view")
     func largeVotes() {
-        var stage = presentation.stage()
-        presentation.emit(.question(LectureTests.question, isAnswered: false), &stage)
+        var dashboard = activeLesson.dashboard()
+        activeLesson.emit(.question(LectureTests.question, isAnswered: false), &dashboard)
         var status = AudienceStatus()
         (status.present, status.votes, status.isVoting, status.endsIn) = (17, [1, 2, 4], true, 17)
-        stage.update(.audience(status))
+        dashboard.update(.audience(status))
         let seven = ["▀▀█", "  █", "  ▀"]
         for keys in ["", "b", "b+", "+M"] {
-            stage.type(keys)
-            let rows = stage.screen.split(separator: "\n", omittingEmptySubsequences: false).dropFirst(19).prefix(3)
+            dashboard.type(keys)
+            let rows = dashboard.screen.split(separator: "\n", omittingEmptySubsequences: false).dropFirst(19).prefix(3)
             for (row, part) in zip(rows, seven) { #expect(row.split(separator: part).count >= 3, "\(keys): \(row)") }
         }
-        presentation.emit(.question(LectureTests.question, isAnswered: true), &stage)
-        #expect(!stage.screen.contains(seven[0]))
+        activeLesson.emit(.question(LectureTests.question, isAnswered: true), &dashboard)
+        #expect(!dashboard.screen.contains(seven[0]))
     }
 
     @Test("the lecturer counts a show of hands where phones can't come in")
     func hands() throws {
-        var stage = presentation.stage()
-        #expect(stage.type(":hands 3 9 1\n") == [.screen(.remember("hands 3 9 1"))])
-        #expect(stage.screen.contains("works while a lesson shows a question"))
-        presentation.emit(.question(LectureTests.question, isAnswered: false), &stage)
-        stage.type(":hands 3 9\n")
-        #expect(stage.screen.contains("3 choices"))
-        stage.type(":hands 3 9 1\n")
-        #expect(!stage.screen.contains("█ 9"), "the answer isn't shown yet")
-        presentation.emit(.question(LectureTests.question, isAnswered: true), &stage)
-        #expect(stage.screen.contains("████ 3") && stage.screen.contains("████████████ 9"))
+        var dashboard = activeLesson.dashboard()
+        #expect(dashboard.type(":hands 3 9 1\n") == [.screen(.remember("hands 3 9 1"))])
+        #expect(dashboard.screen.contains("works while a lesson shows a question"))
+        activeLesson.emit(.question(LectureTests.question, isAnswered: false), &dashboard)
+        dashboard.type(":hands 3 9\n")
+        #expect(dashboard.screen.contains("3 choices"))
+        dashboard.type(":hands 3 9 1\n")
+        #expect(!dashboard.screen.contains("█ 9"), "the answer isn't shown yet")
+        activeLesson.emit(.question(LectureTests.question, isAnswered: true), &dashboard)
+        #expect(dashboard.screen.contains("████ 3") && dashboard.screen.contains("████████████ 9"))
         // A remote leaves a prompt, and what was counted stays with its question.
-        presentation.emit(.sentence("Three."), &stage)
-        stage.type(":hands")
-        stage.press(.pageUp)
-        #expect(stage.screen.contains("████████████ 9"))
-        stage.type(":hands 0 5 0\n")
-        #expect(stage.screen.contains("████████████ 5"))
-        #expect(try SummaryFile(stage.model.moment).html().contains("n2 (5 votes)"))
+        activeLesson.emit(.sentence("Three."), &dashboard)
+        dashboard.type(":hands")
+        dashboard.press(.pageUp)
+        #expect(dashboard.screen.contains("████████████ 9"))
+        dashboard.type(":hands 0 5 0\n")
+        #expect(dashboard.screen.contains("████████████ 5"))
+        #expect(try SummaryFile(dashboard.model.moment).html().contains("n2 (5 votes)"))
     }
 
     @Test("the summary tells what has happened in the lessons, and what the audience voted")
     func summary() throws {
-        var stage = presentation.stage()
-        stage.act { _ = $0.perform(.set(key: "x".bytes, value: "<b>".bytes), sequence: 1) }
-        presentation.emit(.question(LectureTests.question, isAnswered: false), &stage)
-        stage.type(":hands 3 9 0\n")
-        presentation.emit(.question(LectureTests.question, isAnswered: true), &stage)
-        stage.type(":summary\n")
+        var dashboard = activeLesson.dashboard()
+        dashboard.act { _ = $0.perform(.set(key: "x".bytes, value: "<b>".bytes), sequence: 1) }
+        activeLesson.emit(.question(LectureTests.question, isAnswered: false), &dashboard)
+        dashboard.type(":hands 3 9 0\n")
+        activeLesson.emit(.question(LectureTests.question, isAnswered: true), &dashboard)
+        dashboard.type(":summary\n")
         for text in ["1 election, up to term 1: never two in one term", "75 % of 12 were right", "To remember"] {
-            #expect(stage.screen.contains(text), "\(text)")
+            #expect(dashboard.screen.contains(text), "\(text)")
         }
-        stage.press(.pageUp)
+        dashboard.press(.pageUp)
         #expect(
-            stage.slide == .question(LectureTests.question, isAnswered: true),
+            dashboard.slide == .question(LectureTests.question, isAnswered: true),
             "a remote leaves the summary with Page Up")
-        let page = try SummaryFile(stage.model.moment).html()
+        let page = try SummaryFile(dashboard.model.moment).html()
         #expect(page.hasPrefix("<!doctype html>"))
         #expect(page.contains("<li class=\"right\">n2 (9 votes)"))
         #expect(page.contains("&lt;b&gt;") && !page.contains("<b>"), "a user's text stays text")

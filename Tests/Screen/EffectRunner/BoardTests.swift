@@ -1,15 +1,15 @@
 import Canvas
 import ClusterControl
 import Dashboard
+import DashboardState
 import EffectRunner
 import Effort
 import Futures
 import Lessons
-import DashboardState
-import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents
+import ScreenContent
 import ScreenSupport
 import Script
 import Testing
@@ -22,7 +22,7 @@ struct BoardTests {
     private func open(_ board: String, seed: UInt64 = 1) -> SimulatedSession {
         let session = SimulatedSession(seed: seed, nodes: 3, isPaced: true)
         session.type(":futures \(board)\n")
-        session.wait { session.presentation?.ending != nil }
+        session.wait { session.activeLesson?.ending != nil }
         session.wait(2)
         return session
     }
@@ -30,7 +30,7 @@ struct BoardTests {
     /// Returns the previous index of each different request that a follower has got, and whether it has accepted it.
     private func answers(of follower: Int, in session: SimulatedSession) -> [String] {
         var answers: [String] = []
-        for event in session.model.run.chronicle.timeline.dropFirst(session.model.run.prologueEnd) {
+        for event in session.model.run.derived.timeline.dropFirst(session.model.run.prologueEnd) {
             switch event.kind {
             case .node(NodeID(follower), _, .raft(.appendRejected(let rejected))):
                 if answers.last != "no \(rejected.previous.index)" { answers.append("no \(rejected.previous.index)") }
@@ -193,7 +193,7 @@ struct BoardTests {
     func noLeader() {
         let session = open("1,1 1,2,2,2 1,2,3 leader=1")
         #expect(
-            session.presentation?.ending?.text.hasPrefix(
+            session.activeLesson?.ending?.text.hasPrefix(
                 "n1 can't lead term 4 with these logs: n2 and n3 have newer logs") == true)
         #expect(session.leader == 0)
     }
@@ -207,7 +207,7 @@ struct BoardTests {
         let text = session.model.run.savedScript(savedAt: "now")
         #expect(text.contains("boot 1 term=") && !text.contains("futures"))
         let replay = SimulatedSession(opening: try Script(parsing: text, nodes: nil), seed: 2, isRestoring: true)
-        replay.wait { replay.presentation == nil }
+        replay.wait { replay.activeLesson == nil }
         #expect(replay.present.nodes.map(\.log.terms) == session.present.nodes.map(\.log.terms), "\(text)")
         #expect(replay.leader == 3 && heading(of: replay) == [10, 11, 12, 13] && replay.screen.contains("n3 S3"))
         #expect(!replay.model.run.notice.isTrouble, "\(replay.screen)")

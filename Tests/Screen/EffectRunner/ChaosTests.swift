@@ -1,9 +1,9 @@
 import Canvas
 import ClusterControl
+import DashboardState
 import EffectRunner
 import Effort
 import Homework
-import DashboardState
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -14,7 +14,7 @@ import Testing
 
 struct ChaosTests {
     private func commands(of session: SimulatedSession) -> [Command] {
-        session.model.run.chronicle.timeline.compactMap {
+        session.model.run.derived.timeline.compactMap {
             if case .command(let done) = $0.kind { done.command } else { nil }
         }
     }

@@ -1,5 +1,4 @@
 import Canvas
-import TextColumns
 import ClusterControl
 import EffectRunner
 import Effort
@@ -10,6 +9,7 @@ import RaftEvents
 import ScreenSupport
 import Script
 import Testing
+import TextColumns
 
 @testable import Dashboard
 @testable import DashboardState
@@ -74,7 +74,7 @@ struct ChartTests {
         session.wait(3)
         session.command("revive 1")
         session.wait(1)
-        let outage = try #require(session.model.run.chronicle.service.outages(since: .zero).first)
+        let outage = try #require(session.model.run.derived.service.outages(since: .zero).first)
         let place = try place(in: session)
         let floor = Array(cells(session, row: place.answers.upperBound - 1, place.plot))
         let hole = floor.indices.filter { floor[$0] == "▁" }
@@ -94,7 +94,7 @@ struct ChartTests {
             session.wait(2.1)
             let (run, place) = (session.model.run, try place(in: session))
             let chart = ServiceChart(
-                run.chronicle.service, run.chronicle.recent, now: run.now, shown: nil, width: place.plot.count, zoom: 0)
+                run.derived.service, run.derived.recent, now: run.now, shown: nil, width: place.plot.count, zoom: 0)
             let rows = place.faults.map { Array(cells(session, row: $0, place.plot).padded(to: place.plot.count)) }
             let faults = chart.marks.filter { $0.kind == .fault }.map { chart.column(at: $0.at) }
             #expect(faults.allSatisfy { column in rows.contains { $0[column] == "■" } }, "\(session.screen)")
@@ -129,7 +129,7 @@ struct ChartTests {
         let conflict = try #require(session.present.leader.flatMap { node.log.firstConflict(with: $0.log) })
         let count = conflict.distance(to: node.log.last) + 1
         session.type("H", every: 1)
-        let lines = session.model.run.chronicle.narrator.history.lines.map(\.news.text).filter {
+        let lines = session.model.run.derived.historyBuilder.history.lines.map(\.news.text).filter {
             $0.contains("removed")
         }
         #expect(lines == ["n\(old) removed its \(count) conflicting entries, from \(conflict) to \(node.log.last)."])
@@ -174,7 +174,7 @@ struct ChartTests {
         session.type("X", every: 1)
         session.press(.left)
         #expect(session.screen.contains(":freeze freezes it"), "\(session.screen)")
-        session.wait(atMost: 120) { session.model.run.chronicle.timeline.startIndex > session.model.run.shownIndex }
+        session.wait(atMost: 120) { session.model.run.derived.timeline.startIndex > session.model.run.shownIndex }
         session.press(.right)
         #expect(session.screen.contains("no longer kept"), "\(session.screen)")
     }
@@ -186,7 +186,7 @@ struct ChartTests {
         let run = session.model.run
         for zoom in ServiceChart.zooms.indices.dropFirst(3) {
             let chart = ServiceChart(
-                run.chronicle.service, run.chronicle.recent, now: run.now, shown: nil, width: 40, zoom: zoom)
+                run.derived.service, run.derived.recent, now: run.now, shown: nil, width: 40, zoom: zoom)
             #expect((30...42).contains(chart.rate(at: chart.columns.count - 1)))
         }
         session.command("kill all")
@@ -243,7 +243,7 @@ struct ChartTests {
     private func writeOverHTTP(_ count: Int, every pause: Double, in session: SimulatedSession) {
         for number in 1...count {
             let write = Request.write(.set(key: Bytes("k".utf8), value: Bytes("\(number)".utf8)))
-            _ = try? session.stage.cluster?.perform(
+            _ = try? session.clusterManager.cluster?.perform(
                 .client(ClientCommand(write, client: "n1-1")), given: session.present)
             session.wait(pause)
         }

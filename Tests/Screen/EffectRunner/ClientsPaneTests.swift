@@ -1,9 +1,9 @@
 import Canvas
 import ClusterControl
-import Effort
-import EffectRunner
-import KeyValue
 import Drawing
+import EffectRunner
+import Effort
+import KeyValue
 import RaftCore
 import RaftEvents
 import ScreenSupport
@@ -86,13 +86,13 @@ struct ClientsPaneTests {
         let run = session.model.run
         var starts: [UInt64: Instant] = [:]
         var answers: [(start: Instant, end: Instant)] = []
-        for event in run.chronicle.timeline {
+        for event in run.derived.timeline {
             if case .called(let call) = event.kind { starts[call.call] = event.at }
             guard case .returned(let answer) = event.kind, answer.result == .ok else { continue }
             answers.append((try #require(starts[answer.call]), event.at))
         }
         let chart = ServiceChart(
-            run.chronicle.service, run.chronicle.recent, now: run.now, shown: nil, width: 200, zoom: 0)
+            run.derived.service, run.derived.recent, now: run.now, shown: nil, width: 200, zoom: 0)
         // The last column is unfinished, and has no calls yet.
         for (index, column) in chart.columns.enumerated().dropLast() {
             let waits = answers.filter { (chart.time(at: index)..<chart.time(at: index + 1)).contains($0.end) }
@@ -128,7 +128,7 @@ struct ClientsPaneTests {
         session.command("load off", "heal", "option election-timeout 1s..2s", "latency 150ms", "set y 1")
         session.wait(1)
         let run = session.model.run
-        let lengths = run.chronicle.service.outages(since: .zero).map(\.length.seconds)
+        let lengths = run.derived.service.outages(since: .zero).map(\.length.seconds)
         #expect(lengths.allSatisfy { $0 < 0.15 } && run.present.acknowledgedWrites >= 4, "\(lengths)")
     }
 
@@ -137,7 +137,7 @@ struct ClientsPaneTests {
         let session = SimulatedSession(nodes: 3)
         session.command("kill 1 2", "set x 1", "get x local via 3")
         session.wait(11)
-        #expect(session.model.run.chronicle.service.outages(since: .zero).map(\.length.outageText) == ["5.0 s"])
+        #expect(session.model.run.derived.service.outages(since: .zero).map(\.length.outageText) == ["5.0 s"])
     }
 
     @Test("on a phone's screen, the roles are shortened to words that can still be read", .long)
@@ -202,7 +202,7 @@ struct ClientsPaneTests {
         #expect(session.model.run.isWhatIf && session.screen.contains("n2 paused"), "\(session.screen)")
         session.press(.escape, andWait: 0.1)
         session.type("qq", every: 0.5)
-        let marks = session.model.run.chronicle.service.marks(since: .zero)
+        let marks = session.model.run.derived.service.marks(since: .zero)
         #expect(marks.count == 1 && marks[0].words[0].hasSuffix("killed"))
     }
 
@@ -273,7 +273,7 @@ struct ClientsPaneTests {
         session.command("isolate \(old)", "set b 1 via \(old) as c2")
         session.type(":set a 2\n")
         session.wait(0.1)
-        func texts() -> [String] { session.model.run.chronicle.narrator.history.lines.map(\.news.text) }
+        func texts() -> [String] { session.model.run.derived.historyBuilder.history.lines.map(\.news.text) }
         #expect(texts().contains("The client remembered n\(old) as the leader, and sent it set a 2."), "\(texts())")
         session.wait(1)
         session.command("heal")

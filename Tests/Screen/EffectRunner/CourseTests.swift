@@ -1,13 +1,13 @@
 import Canvas
+import DashboardState
 import EffectRunner
 import Effort
 import Futures
 import Homework
 import Lessons
-import DashboardState
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Script
 import Testing
 
@@ -53,8 +53,8 @@ struct CourseTests {
     func score() {
         session.replaceCluster(by: .lesson("split-vote", step: 1))
         var answers: [Int] = []
-        while session.awaitStep(), let presentation = session.presentation, presentation.ending == nil {
-            if case .question(let question, isAnswered: false)? = presentation.slide, let answer = question.answer {
+        while session.awaitStep(), let activeLesson = session.activeLesson, activeLesson.ending == nil {
+            if case .question(let question, isAnswered: false)? = activeLesson.slide, let answer = question.answer {
                 // Only the first answer is right.
                 session.type("\(answers.isEmpty ? answer : answer % question.choices.count + 1)")
                 answers.append(answer)

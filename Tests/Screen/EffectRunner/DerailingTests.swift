@@ -1,8 +1,8 @@
 import Canvas
+import DashboardState
 import EffectRunner
 import Effort
 import Lessons
-import DashboardState
 import RaftCore
 import RaftEvents
 import Script
@@ -20,26 +20,26 @@ struct DerailingTests {
     func anyKeys(name: String) throws {
         var random = Generator(seed: name.utf8.reduce(0) { $0 &* 31 &+ UInt64($1) })
         let session = SimulatedSession(seed: 3)
-        try session.begin(Start(Subject(named: name), step: Lesson.firstStep(of: name)))
+        try session.begin(ActivityStart(ActivitySubject(named: name), step: Lesson.firstStep(of: name)))
         session.awaitStep()
-        while session.presentation?.ending == nil {
+        while session.activeLesson?.ending == nil {
             let keys = (0..<Int.random(in: 0...3, using: &random)).compactMap { _ in
                 Self.keys.randomElement(using: &random)
             }
             for key in keys + [.escape, .escape] { session.press(key, andWait: .random(in: 0...0.5, using: &random)) }
             // A fault in the past returns to the step of that moment.
-            session.wait { session.presentation?.isPreparing == false && session.presentation?.start.sequel == nil }
-            let (step, wasAsking) = (try #require(session.presentation?.step), session.model.moment.isAsking)
+            session.wait { session.activeLesson?.isPreparing == false && session.activeLesson?.start.sequel == nil }
+            let (step, wasAsking) = (try #require(session.activeLesson?.step), session.model.moment.isAsking)
             // A test doesn't skip a question with one key.
-            if wasAsking, session.model.moment.test != nil, session.presentation?.guess == nil { session.type("1") }
+            if wasAsking, session.model.moment.test != nil, session.activeLesson?.guess == nil { session.type("1") }
             session.press(.pageDown)
             if wasAsking {
                 try #require(
-                    session.wait { session.presentation?.step == step && !session.model.moment.isAsking }, "\(keys)")
+                    session.wait { session.activeLesson?.step == step && !session.model.moment.isAsking }, "\(keys)")
             } else {
                 try #require(session.awaitStep(), "\(keys) at step \(step)")
                 try #require(
-                    session.presentation?.step == min(step + 1, session.presentation?.allSlides.count ?? 0), "\(keys)")
+                    session.activeLesson?.step == min(step + 1, session.activeLesson?.allSlides.count ?? 0), "\(keys)")
             }
         }
         #expect(session.failures.isEmpty)
@@ -48,7 +48,7 @@ struct DerailingTests {
     private func session(playing text: String) throws -> SimulatedSession {
         let session = SimulatedSession()
         session.scripts["own"] = try Script(parsing: "sleep 1ms\n" + text, nodes: 5)
-        try session.begin(Start(Subject(named: "own"), step: 1))
+        try session.begin(ActivityStart(ActivitySubject(named: "own"), step: 1))
         session.awaitStep()
         session.press(.pageDown)
         return session
@@ -61,7 +61,7 @@ struct DerailingTests {
         #expect(session.present[NodeID(1)]?.isRunning == false && session.present.rate > 0)
         session.press(.pageDown)
         session.awaitStep()
-        #expect(session.presentation?.slide == .sentence("b") && session.failures.isEmpty)
+        #expect(session.activeLesson?.slide == .sentence("b") && session.failures.isEmpty)
     }
 
     @Test("a step never describes a cluster on which the presenter has let time pass", .long)
@@ -72,7 +72,7 @@ struct DerailingTests {
         #expect(session.leader > 0)
         session.press(.pageDown)
         session.awaitStep()
-        #expect(session.presentation?.step == 3 && session.leader == 0)
+        #expect(session.activeLesson?.step == 3 && session.leader == 0)
     }
 
     @Test("an author still sees the mistake in a script")

@@ -1,13 +1,13 @@
 import Canvas
+import DashboardState
+import Drawing
 import EffectRunner
 import Effort
 import Explanations
-import DashboardState
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Testing
-import Drawing
 
 @testable import Dashboard
 
@@ -19,9 +19,9 @@ struct FuturesViewTests {
     /// Plays a demonstration to its end. Returns its last screen.
     private func watch(_ key: String) throws -> String {
         session.type(key, every: 3)
-        try #require(session.presentation?.subject.isDemonstration == true)
+        try #require(session.activeLesson?.subject.isDemonstration == true)
         var screen = ""
-        for _ in 1...30 where session.presentation?.subject.isDemonstration == true {
+        for _ in 1...30 where session.activeLesson?.subject.isDemonstration == true {
             session.awaitStep()
             screen = session.screen
             session.press(.pageDown, andWait: 0.5)
@@ -52,7 +52,7 @@ struct FuturesViewTests {
         #expect(session.screen.contains("t2 safe"))
         session.press(.escape, andWait: 1)
         session.type("qq", every: 1)
-        #expect(session.presentation == nil && logs == own)
+        #expect(session.activeLesson == nil && logs == own)
     }
 
     @Test(
@@ -69,13 +69,13 @@ struct FuturesViewTests {
 
     @Test("Figure 8's entry is open and then safe, and a demonstration returns to the step", .long)
     func lesson() throws {
-        try session.begin(Start(Subject(named: "figure-8"), step: 10))
+        try session.begin(ActivityStart(ActivitySubject(named: "figure-8"), step: 10))
         session.awaitStep()
         #expect(session.screen.contains("t2 open"), "\(session.screen)")
         // Without a chosen entry, Enter would continue the lesson.
         session.press(.tab)
         _ = try watch("\n")
-        #expect(session.presentation?.name == "figure-8" && session.presentation?.step == 10)
+        #expect(session.activeLesson?.name == "figure-8" && session.activeLesson?.step == 10)
         session.press(.pageDown, andWait: 0.5)
         session.awaitStep()
         #expect(session.screen.contains("t2 safe") && session.screen.contains("t3 doomed"), "\(session.screen)")
@@ -93,8 +93,8 @@ struct FuturesViewTests {
         }
         session.type("w")
         var titles: [String] = []
-        while session.awaitStep(), let presentation = session.presentation, titles.count < 9 {
-            titles.append(String(presentation.title.prefix(5)))
+        while session.awaitStep(), let activeLesson = session.activeLesson, titles.count < 9 {
+            titles.append(String(activeLesson.title.prefix(5)))
             session.press(.pageDown, andWait: 0.1)
         }
         #expect(titles.count <= 8 && titles.first == "Witho" && titles.last == "With ")

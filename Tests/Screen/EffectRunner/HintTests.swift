@@ -1,8 +1,8 @@
 import Canvas
+import DashboardState
 import EffectRunner
 import Effort
 import Lessons
-import DashboardState
 import Script
 import Testing
 
@@ -48,7 +48,7 @@ struct HintTests {
     @Test("a teacher's hint without a question comes without its keys first, or after the task's idea")
     func ownTask() throws {
         let text = "cluster 3\nhint \"Think of votes.\"\nhint \"Elect n1.\" when no leader do timeout 1\nexpect leader"
-        try session.begin(Start(.task(Script(parsing: text, nodes: nil), name: "own")))
+        try session.begin(ActivityStart(.task(Script(parsing: text, nodes: nil), name: "own")))
         play("h")
         #expect(words.contains("Think of votes.") && !words.contains("Elect n1."))
         play("\n h")

@@ -1,9 +1,9 @@
 import Canvas
-import Effort
 import DashboardState
-import ScreenContent
+import Effort
 import RaftCore
 import RaftEvents
+import ScreenContent
 import ScreenSupport
 import Testing
 
@@ -148,11 +148,11 @@ struct HistoryScreenTests {
         let session = session()
         session.command("pause 1")
         session.wait { session.present.leaders.count == 2 }
-        let first = session.model.run.chronicle.timeline.endIndex
+        let first = session.model.run.derived.timeline.endIndex
         session.command("resume 1")
         session.wait { session.present.leaders.count == 1 }
         var run = session.model.run
-        for index in first..<run.chronicle.timeline.endIndex {
+        for index in first..<run.derived.timeline.endIndex {
             run.showMoment(after: index)
             #expect(run.clusterState.leaders.allSatisfy { $0.id != NodeID(1) || $0.term == Term(1) }, "event \(index)")
         }

@@ -1,11 +1,11 @@
 import Canvas
+import DashboardState
 import EffectRunner
 import Effort
 import Lessons
-import DashboardState
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 import ScreenSupport
 import Testing
 

@@ -1,13 +1,13 @@
 import Canvas
+import DashboardState
 import EffectRunner
 import Effort
 import Lessons
-import DashboardState
-import ScreenContent
 import RaftCore
 import RaftEvents
-import Script
+import ScreenContent
 import ScreenSupport
+import Script
 import Testing
 
 @testable import Dashboard
@@ -21,7 +21,7 @@ struct LessonPaceTests {
     private static func news(in session: SimulatedSession) -> String {
         let moment = session.model.moment
         let nodes = moment.clusterState.nodes.map { "\($0.standing) \($0.term) \($0.log.last) \($0.commit)" }
-        return "\(session.presentation?.step ?? 0) \(moment.subtitle ?? "") \(nodes)"
+        return "\(session.activeLesson?.step ?? 0) \(moment.subtitle ?? "") \(nodes)"
     }
 
     @Test("no step waits for more than 15 seconds without news", .long, arguments: names)
@@ -33,14 +33,14 @@ struct LessonPaceTests {
             let news = LessonPaceTests.news(in: session)
             let seconds = Double(session.time - latest.time) / 1e9
             if seconds > longest.seconds { longest = (seconds, latest.news) }
-            if news != latest.news || session.presentation?.isWorking != true { latest = (news, session.time) }
+            if news != latest.news || session.activeLesson?.isWorking != true { latest = (news, session.time) }
         }
         session.wait(10)
         session.replaceCluster(by: .lesson(name, step: Lesson.firstStep(of: name)))
-        while session.awaitStep(), session.presentation?.ending == nil, session.model.moment.courseItem == name {
+        while session.awaitStep(), session.activeLesson?.ending == nil, session.model.moment.courseItem == name {
             session.press(.pageDown, andWait: 1)
         }
-        #expect(session.failures.isEmpty && session.presentation?.isWorking != true)
+        #expect(session.failures.isEmpty && session.activeLesson?.isWorking != true)
         #expect(longest.seconds <= 15, "\(longest.news)")
     }
 
@@ -51,10 +51,10 @@ struct LessonPaceTests {
         session.wait(10)
         session.replaceCluster(by: .lesson("availability", step: 1))
         var steps: [(outages: Int, answered: Int, wait: Double)] = []
-        while session.awaitStep(), let presentation = session.presentation, presentation.ending == nil {
+        while session.awaitStep(), let activeLesson = session.activeLesson, activeLesson.ending == nil {
             #expect(session.screen.contains(" 0 lost") && session.screen.contains(" ms wait"), "\(session.screen)")
-            let (service, now) = (session.model.run.chronicle.service, session.model.run.presentNow)
-            if case .sentence? = presentation.slide {
+            let (service, now) = (session.model.run.derived.service, session.model.run.presentNow)
+            if case .sentence? = activeLesson.slide {
                 let second = service.lastSecond(before: now)
                 steps.append((service.outages(since: .zero).count, second.answered, second.wait ?? 0))
             }

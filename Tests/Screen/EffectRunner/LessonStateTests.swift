@@ -1,8 +1,8 @@
 import Canvas
+import DashboardState
 import EffectRunner
 import Effort
 import Foundation
-import DashboardState
 import RaftEvents
 import Script
 import Testing
@@ -72,7 +72,7 @@ struct LessonStateTests {
         for (name, keys) in LessonStateTests.inputs {
             let session = SimulatedSession()
             session.scripts["own"] = try Script(parsing: origin.script, nodes: nil)
-            try session.begin(Start(Subject(named: "own"), step: origin.step))
+            try session.begin(ActivityStart(ActivitySubject(named: "own"), step: origin.step))
             if origin != .preparing { session.awaitStep() }
             for (key, seconds) in origin.keys { session.press(key, andWait: seconds) }
             let line = "\(origin), \(name): \(session.result(of: keys)) | \(session.result(of: [.pageDown]))"
@@ -90,7 +90,7 @@ extension SimulatedSession {
         guard let step = LessonStep(model.moment) else { return "no lesson" }
         let facts =
             [
-                "\(step.number)": true, "asking": model.moment.isAsking, "playing": presentation?.isWorking == true,
+                "\(step.number)": true, "asking": model.moment.isAsking, "playing": activeLesson?.isWorking == true,
                 "changed": step.remark.contains("changed"), "end": step.text.hasPrefix("The end"),
                 "stopped": step.isTrouble, "past": model.moment.isPast, "running": present.rate > 0,
                 "fresh": model.run.number != before,

@@ -8,15 +8,15 @@ import RaftEvents
 import Testing
 
 @testable import Dashboard
-@testable import EffectRunner
 @testable import DashboardState
+@testable import EffectRunner
 @testable import RaftSimulator
 
 /// Sessions whose past has rolled over, or has large values.
 struct LongPastTests {
     private let session = SimulatedSession(nodes: 3, pastBytes: 3_000_000)
 
-    private var timeline: Timeline { session.model.run.chronicle.timeline }
+    private var timeline: Timeline { session.model.run.derived.timeline }
 
     /// Lets time pass without a look at each event.
     private func skip(seconds: Int) {
@@ -112,14 +112,14 @@ struct LongPastTests {
         #expect(session.model.run.isWhatIf && session.model.moment.canBranch)
         session.command("lesson majorityCommits")
         session.awaitStep()
-        #expect(session.model.moment.shelf.has(.questioned) && !session.model.moment.canBranch)
+        #expect(session.model.moment.suspendedRuns.has(.questioned) && !session.model.moment.canBranch)
     }
 
     @Test("very long values take no room on the timeline, and the audit still follows them", arguments: ["a", "0"])
     func longValues(letter: String) throws {
         let session = SimulatedSession(nodes: 3)
         let (key, value) = (Bytes("x".utf8), Bytes(String(repeating: letter, count: 100_000).utf8))
-        let before = session.model.run.chronicle.timeline.bytes
+        let before = session.model.run.derived.timeline.bytes
         for request in [Request.write(.set(key: key, value: value)), .get(key: key, .readindex)] {
             try session.apply(.perform(.client(ClientCommand(request))))
             session.wait(0.3)
@@ -127,7 +127,7 @@ struct LongPastTests {
         #expect(session.present.nodes.allSatisfy { $0.store[key] == value.abridged })
         session.command("incr x")
         // The command's event has the value once.
-        #expect(session.model.run.chronicle.timeline.bytes - before < 2 * value.count)
+        #expect(session.model.run.derived.timeline.bytes - before < 2 * value.count)
         #expect(session.model.run.audit.findings.isEmpty && session.model.run.audit.clients.checked == 3)
     }
 }

@@ -1,8 +1,8 @@
 import Canvas
+import DashboardState
 import EffectRunner
 import Effort
 import KeyValue
-import DashboardState
 import RaftEvents
 import Testing
 

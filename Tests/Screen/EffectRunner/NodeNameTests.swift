@@ -1,9 +1,9 @@
 import Canvas
+import DashboardState
 import EffectRunner
 import Effort
-import DashboardState
-import ScreenContent
 import RaftCore
+import ScreenContent
 import Testing
 
 @testable import Dashboard

@@ -1,6 +1,6 @@
 import Canvas
-import Effort
 import EffectRunner
+import Effort
 import KeyValue
 import RaftCore
 import RaftEvents
@@ -15,7 +15,7 @@ struct OutageTests {
     private func outages(of session: SimulatedSession, zoom: Int = 0) -> [Outage] {
         let run = session.model.run
         let chart = ServiceChart(
-            run.chronicle.service, run.chronicle.recent, now: run.now, shown: nil, width: 1_000, zoom: zoom)
+            run.derived.service, run.derived.recent, now: run.now, shown: nil, width: 1_000, zoom: zoom)
         return chart.outages
     }
 
@@ -33,13 +33,13 @@ struct OutageTests {
             session.wait(line == "kill 1 2 3" || line == "load off" ? 11 : 2)
         }
         let run = session.model.run
-        let expected = OutageOracle(Array(run.chronicle.timeline)).outages
-        #expect(run.chronicle.timeline.startIndex == 0 && expected.count >= 2)
+        let expected = OutageOracle(Array(run.derived.timeline)).outages
+        #expect(run.derived.timeline.startIndex == 0 && expected.count >= 2)
         for zoom in ServiceChart.zooms.indices {
             #expect(outages(of: session, zoom: zoom).map { $0.start..<$0.end } == expected)
         }
-        #expect(run.chronicle.recent.demand.outageTotal(at: run.now) == OutageTotal(outages(of: session)))
-        let told = run.chronicle.narrator.history.lines.filter(\.news.isOutage).map(\.at)
+        #expect(run.derived.recent.demand.outageTotal(at: run.now) == OutageTotal(outages(of: session)))
+        let told = run.derived.historyBuilder.history.lines.filter(\.news.isOutage).map(\.at)
         #expect(told == expected.map(\.upperBound))
     }
 
@@ -74,7 +74,7 @@ struct OutageTests {
         session.wait(5)
         session.command("revive 1")
         session.wait(5)
-        let lines = session.model.run.chronicle.narrator.history.lines
+        let lines = session.model.run.derived.historyBuilder.history.lines
 
         let place = try #require(lines.firstIndex { $0.news.isOutage })
         #expect(lines[place].at == outages(of: session).first?.end)

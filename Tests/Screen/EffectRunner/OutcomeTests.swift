@@ -1,10 +1,10 @@
 import Canvas
+import DashboardState
 import EffectRunner
 import Effort
-import DashboardState
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Testing
 
 @testable import Dashboard

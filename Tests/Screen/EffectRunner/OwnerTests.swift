@@ -1,8 +1,8 @@
 import Canvas
+import DashboardState
 import EffectRunner
 import Effort
 import KeyValue
-import DashboardState
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -63,7 +63,7 @@ struct OwnerTests {
         }
         let script = try Script(parsing: session.model.run.savedScript(savedAt: "noon", isPinned: true), nodes: nil)
         for seed: UInt64 in 1...20 {
-            var replay = Rehearsal(script)
+            var replay = ScriptSimulation(script)
             #expect(replay.play(on: SimulatedCluster(.init(seed: seed))) == .passed(expectations: 0))
         }
     }
@@ -232,7 +232,7 @@ private struct BusyUser {
         moves.append("undo")
         if work.planner.canUndo {
             _ = try work.planner.plan(.undo, given: ClusterState())
-        } else if session.stage.cluster?.chaosFault.isEmpty == true, let earlier = replaced.popLast() {
+        } else if session.clusterManager.cluster?.chaosFault.isEmpty == true, let earlier = replaced.popLast() {
             work = earlier
         }
         enter("undo")
@@ -312,7 +312,7 @@ private struct BusyUser {
         moves.append("save")
         session.wait(0.01)
         let text = session.model.run.savedScript(savedAt: "noon", isPinned: true)
-        var replay = Rehearsal(try Script(parsing: text, nodes: nil))
+        var replay = ScriptSimulation(try Script(parsing: text, nodes: nil))
         let outcome = replay.play(on: SimulatedCluster(.init(seed: seed + 1)))
         let report: Comment = "\(text)\n\(story)"
         try #require(outcome == .passed(expectations: 0) && replay.player.omissions.isEmpty, report)
@@ -323,7 +323,7 @@ private struct BusyUser {
     private func open(_ saved: SavedRun.Cluster) throws -> SimulatedSession {
         let replay = try SimulatedSession(resuming: saved, seed: seed + 1)
         replay.wait(0.01)
-        let refusals = replay.model.run.chronicle.log.lines.map(\.text).filter { $0.contains("refused:") }
+        let refusals = replay.model.run.derived.log.lines.map(\.text).filter { $0.contains("refused:") }
         try #require(replay.failures.isEmpty && refusals.isEmpty, "\(saved.contents)\n\(replay.screen)\n\(story)")
         return replay
     }

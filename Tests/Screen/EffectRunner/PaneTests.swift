@@ -1,11 +1,11 @@
 import Canvas
-import EffectRunner
-import Effort
 import DashboardState
 import Drawing
-import ScreenContent
+import EffectRunner
+import Effort
 import RaftCore
 import RaftEvents
+import ScreenContent
 import ScreenSupport
 import Testing
 

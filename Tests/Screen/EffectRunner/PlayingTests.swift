@@ -1,12 +1,12 @@
 import Canvas
 import ClusterControl
+import DashboardState
 import EffectRunner
 import Effort
-import DashboardState
-import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents
+import ScreenContent
 import ScreenSupport
 import Testing
 
@@ -122,7 +122,7 @@ struct PlayingTests {
         let session = SimulatedSession(nodes: 3)
         session.wait(0.5)
         session.type("R")
-        let timeline = session.model.run.chronicle.timeline
+        let timeline = session.model.run.derived.timeline
         let middle = timeline.endIndex / 2
         session.send(.forgot(upTo: timeline[middle].sequence))
         #expect(session.model.run.isPlaying && session.model.run.shownIndex > middle)
@@ -132,24 +132,24 @@ struct PlayingTests {
     @Test("R in a lesson plays its last step that has moved, and the lesson goes on afterwards", .long)
     func lesson() throws {
         let session = SimulatedSession(isPaced: true)
-        try session.begin(Start(.lesson("election"), step: 5))
+        try session.begin(ActivityStart(.lesson("election"), step: 5))
         session.awaitStep()
-        let (step, end) = (session.presentation?.step, session.model.run.shownIndex)
+        let (step, end) = (session.activeLesson?.step, session.model.run.shownIndex)
         session.type("R")
-        #expect(session.model.run.isPlaying && session.presentation?.step ?? .max < 5)
+        #expect(session.model.run.isPlaying && session.activeLesson?.step ?? .max < 5)
         let start = session.model.run.shownIndex
         session.wait(1.5)
         session.type("R")
         #expect(session.model.run.shownIndex == start, "a second R begins at the same moment")
         #expect(session.wait(atMost: 120) { !session.model.moment.isPast })
-        #expect(session.presentation?.step == step && session.model.run.shownIndex == end)
-        #expect(session.presentation?.isOffCourse == false)
+        #expect(session.activeLesson?.step == step && session.model.run.shownIndex == end)
+        #expect(session.activeLesson?.isOffCourse == false)
     }
 
     @Test("R in a lesson first shows the cluster before a step that has taken no time", .long)
     func instantStep() throws {
         let session = SimulatedSession(isPaced: true)
-        try session.begin(Start(.lesson("leader-crash"), step: 3))
+        try session.begin(ActivityStart(.lesson("leader-crash"), step: 3))
         session.awaitStep()
         try #require(session.present.leader == nil)
         session.type("R", every: 0.5)
@@ -158,7 +158,7 @@ struct PlayingTests {
         session.press(.left)
         try #require(session.model.run.clusterState.leader == nil)
         session.type("X")
-        #expect(session.presentation?.step == 3 && session.screen.contains("no leader at this moment"))
+        #expect(session.activeLesson?.step == 3 && session.screen.contains("no leader at this moment"))
     }
 
     @Test("one notice offers =, X and R once there is a leader")

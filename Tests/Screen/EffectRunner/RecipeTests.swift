@@ -1,11 +1,11 @@
 import Canvas
 import ClusterControl
+import DashboardState
 import EffectRunner
 import Effort
-import DashboardState
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 import ScreenSupport
 import Script
 import Testing
@@ -47,9 +47,9 @@ struct RecipeTests {
         case .exit: return Scene(prepare: keys("=(X")) { !$0.model.run.isWhatIf }
         case .course: return Scene(prepare: keys("", after: "hint")) { $0.screen.contains("The course") }
         case .nextLesson:
-            return Scene(prepare: keys("qq", after: "set a 1", "lesson basics")) { $0.presentation != nil }
+            return Scene(prepare: keys("qq", after: "set a 1", "lesson basics")) { $0.activeLesson != nil }
         case .restoredStep:
-            return Scene(prepare: keys(" ", after: "lesson basics")) { $0.presentation?.isOffCourse == false }
+            return Scene(prepare: keys(" ", after: "lesson basics")) { $0.activeLesson?.isOffCourse == false }
         case .taskHint:
             return Scene(prepare: keys("\nn", after: "lesson task two-down")) { $0.model.moment.latestHint != nil }
         case .checks:

@@ -1,11 +1,11 @@
 import Canvas
 import Dashboard
+import DashboardState
 import EffectRunner
 import Effort
-import DashboardState
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 import ScreenSupport
 import Testing
 
@@ -45,7 +45,7 @@ struct RepairTests {
     /// Returns the different previous indices of the requests to a follower until its log has changed.
     private func requests(to follower: Int, in session: SimulatedSession) -> [UInt64] {
         var indices: [UInt64] = []
-        for event in session.model.run.chronicle.timeline {
+        for event in session.model.run.derived.timeline {
             if case .node(NodeID(follower), _, .raft(.appended)) = event.kind { break }
             guard case .sent(let sent) = event.kind, sent.message.to == NodeID(follower),
                 let index = sent.message.previous?.index.rawValue, index != indices.last
@@ -224,7 +224,7 @@ struct RepairTests {
         #expect(film.session.present.settings?.backsUpByOne == false)
         film.enter("futures 1 1 1", andWait: 1)
         #expect(film.session.present.settings?.backsUpByOne == true)
-        film.session.stage.boardSetup = []
+        film.session.clusterManager.boardSetup = []
         film.enter("futures 1 1 1,1", andWait: 1)
         #expect(film.session.present.settings?.backsUpByOne == false)
     }

@@ -1,9 +1,9 @@
 import Canvas
 import ClusterControl
+import DashboardState
 import Effort
 import Foundation
 import KeyValue
-import DashboardState
 import RaftCore
 import RaftEvents
 import Testing
@@ -78,7 +78,7 @@ struct ReplacementTests {
     func lateWrite() throws {
         let session = SimulatedSession(at: .afterReset)
         let write = ClientCommand(.write(.set(key: Bytes("late".utf8), value: Bytes("1".utf8))))
-        try session.stage.cluster?.perform(.client(write), given: session.present)
+        try session.clusterManager.cluster?.perform(.client(write), given: session.present)
         session.send(.action(.oldCluster))
         #expect(session.screen.contains("The old cluster is gone after a write"))
         #expect(session.clusters.map(\.isClosed) == [true, false])
@@ -100,7 +100,7 @@ struct ReplacementTests {
     @Test("a key with several commands gives all of them at an earlier step of a lesson")
     func commandsAtEarlierStep() throws {
         let session = SimulatedSession()
-        try session.begin(Start(Subject(named: "election"), step: 3))
+        try session.begin(ActivityStart(ActivitySubject(named: "election"), step: 3))
         session.awaitStep()
         let mode = session.present.settings?.mode
         session.press(.pageUp)
@@ -131,7 +131,7 @@ extension SimulatedSession {
         if model.overlays.top is LossQuestion { enter(["y"]) }
         // The sheet of a task, or the audience's page, would take the next key.
         if model.overlays.top is TaskSheet || model.overlays.top is PageOverlay { press(.escape) }
-        #expect(stage.suspended.keys.sorted() == model.moment.shelf.items.map(\.run.number).sorted())
+        #expect(clusterManager.suspended.keys.sorted() == model.moment.suspendedRuns.items.map(\.run.number).sorted())
         guard !hasQuit else { return "quit" }
         let down = present.userFaults.downNodes.map { "-\($0)" }
         let store = present.nodes.flatMap { $0.store.allKeys }
@@ -141,7 +141,7 @@ extension SimulatedSession {
             store.contains(Bytes("mine".utf8)) ? "mine" : nil,
             hasOption ? "option" : nil,
             present.load == nil ? nil : "traffic",
-            stage.chaos.isOn ? "chaos" : nil,
+            clusterManager.chaos.isOn ? "chaos" : nil,
             isFree ? "\(RateText.text(of: present.rate))x" : nil,
             clusters.contains { $0.isVacated && !$0.isClosed } ? "vacated" : nil,
             "\(clusters.count { !$0.isClosed }) open",
@@ -152,8 +152,8 @@ extension SimulatedSession {
     private var use: String {
         if model.run.isWhatIf { return "what-if" }
         if model.run.traits.hasPhones { return "phones" }
-        guard let presentation else { return task == nil ? "free" : "task" }
-        if presentation.subject.isDemonstration { return "story" }
-        return presentation.typed == nil ? "lesson" : "logs"
+        guard let activeLesson else { return task == nil ? "free" : "task" }
+        if activeLesson.subject.isDemonstration { return "story" }
+        return activeLesson.typed == nil ? "lesson" : "logs"
     }
 }

@@ -1,8 +1,8 @@
 import Canvas
 import ClusterControl
+import DashboardState
 import EffectRunner
 import Effort
-import DashboardState
 import RaftCore
 import RaftEvents
 import Script
@@ -57,7 +57,7 @@ struct SavedSessionTests {
     private func open(_ text: String, seed: UInt64 = 7, isRestoring: Bool = true) throws -> SimulatedSession {
         let session = SimulatedSession(
             opening: try Script(parsing: text, nodes: nil), seed: seed, isRestoring: isRestoring)
-        try #require(session.wait(atMost: 200) { session.presentation.map { $0.ending != nil } ?? true }, "\(text)")
+        try #require(session.wait(atMost: 200) { session.activeLesson.map { $0.ending != nil } ?? true }, "\(text)")
         return session
     }
 

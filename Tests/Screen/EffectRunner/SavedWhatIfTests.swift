@@ -1,9 +1,9 @@
 import Canvas
 import ClusterControl
+import DashboardState
 import EffectRunner
 import Effort
 import LiveCluster
-import DashboardState
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -24,15 +24,15 @@ struct SavedWhatIfTests {
         let dropped: [RecordedMessage]
 
         init(of text: String, on cluster: some Cluster) throws {
-            var rehearsal = Rehearsal(try Script(parsing: text, nodes: nil))
+            var scriptSimulation = ScriptSimulation(try Script(parsing: text, nodes: nil))
             var sent: [UInt64: MessageSent] = [:]
             var numbers: [UInt64] = []
-            outcome = rehearsal.play(on: cluster) { event, _ in
+            outcome = scriptSimulation.play(on: cluster) { event, _ in
                 if case .sent(let message) = event.kind { sent[message.number] = message }
                 if case .lost(let lost) = event.kind, lost.reason == .dropped { numbers.append(lost.number) }
             }
-            state = rehearsal.auditedState.clusterState
-            refusals = rehearsal.player.hints
+            state = scriptSimulation.auditedState.clusterState
+            refusals = scriptSimulation.player.hints
             dropped = numbers.compactMap { sent[$0]?.message }
         }
     }
@@ -113,7 +113,7 @@ struct SavedWhatIfTests {
         session.type(":drop #\(sent.number)\n")
         if session.model.moment.isFrozen { session.type(" ") }
         session.wait(10)
-        #expect(session.model.run.chronicle.transcript.doubt(endingIn: session.present) == nil)
+        #expect(session.model.run.derived.transcript.doubt(endingIn: session.present) == nil)
         let isThorough = isWhatIf ? victim == .vote : victim == .write
         for replay in try replays(seeds: isThorough ? 50 : 8, onRealNodes: isThorough) {
             try #require(replay.outcome == .passed(expectations: isWhatIf ? 1 : 0) && replay.refusals == [], "\(saved)")
@@ -148,7 +148,7 @@ struct SavedWhatIfTests {
     func frozenWait() throws {
         let script = try Script(parsing: Script.savedMark + "\nwait leader\nfreeze\nwait leader\nthaw\n", nodes: nil)
         let session = SimulatedSession(opening: script, seed: 1, isRestoring: false)
-        #expect(session.wait(atMost: 10) { session.presentation?.ending != nil })
+        #expect(session.wait(atMost: 10) { session.activeLesson?.ending != nil })
     }
 
     @Test("a replay that ends differently fails, and names the line", .long)

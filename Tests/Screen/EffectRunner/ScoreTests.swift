@@ -1,11 +1,11 @@
 import Canvas
+import DashboardState
 import EffectRunner
 import Effort
 import Lessons
-import DashboardState
 import RaftCore
-import Script
 import ScreenSupport
+import Script
 import Testing
 
 @testable import Dashboard
@@ -44,7 +44,7 @@ struct ScoreTests {
         session.takeTest("test-safety") { number, right in number == 4 || number == 6 ? nil : right }
         session.press(.enter)
         session.awaitStep()
-        #expect(session.presentation?.name == "figure-8" && session.presentation?.step == 5)
+        #expect(session.activeLesson?.name == "figure-8" && session.activeLesson?.step == 5)
     }
 
     @Test("a passed test gets its tick, and a worse attempt changes neither the tick nor the best score", .long)
@@ -94,7 +94,7 @@ struct ScoreTests {
     func smallWindow(name: String) {
         session.send(.resized(Size(rows: 12, columns: 40)))
         session.takeTest(name) { _, right in
-            if case .question(let question, _)? = session.presentation?.slide {
+            if case .question(let question, _)? = session.activeLesson?.slide {
                 for (digit, choice) in zip(1..., question.choices) {
                     #expect(session.screen.contains("\(digit)  \(choice.prefix(18))"), "\(session.screen)")
                 }
@@ -119,7 +119,7 @@ struct ScoreTests {
     func digits() {
         session.open("test-replication", at: 4)
         session.type("25")
-        #expect(session.presentation?.guess == 2 && session.model.moment.selected == NodeID(1))
+        #expect(session.activeLesson?.guess == 2 && session.model.moment.selected == NodeID(1))
         #expect(session.screen.contains("The choices are 1-3"))
     }
 
@@ -134,7 +134,7 @@ struct ScoreTests {
             "Test on safety: not finished", "Unfinished: the lesson \"Snapshot",
         ] { #expect(student.screen.contains(words), "\(student.screen)") }
         student.press(.enter)
-        #expect(student.presentation?.name == "test-safety")
+        #expect(student.activeLesson?.name == "test-safety")
     }
 
     @Test("a lesson that begins at a later step doesn't count its earlier questions as skipped")
@@ -174,9 +174,9 @@ extension SimulatedSession {
 
     /// Plays the lesson on the screen. `choice` returns the answer to each question, or `nil` to skip it.
     fileprivate func playToEnd(choosing choice: (_ question: Int, _ right: Int) -> Int? = { _, _ in nil }) {
-        while awaitStep(), let presentation, presentation.ending == nil {
-            if case .question(let question, isAnswered: false)? = presentation.slide, let right = question.answer,
-                let number = choice(presentation.numberOfQuestion(at: presentation.step), right)
+        while awaitStep(), let activeLesson, activeLesson.ending == nil {
+            if case .question(let question, isAnswered: false)? = activeLesson.slide, let right = question.answer,
+                let number = choice(activeLesson.numberOfQuestion(at: activeLesson.step), right)
             {
                 type("\(number)")
             }

@@ -1,9 +1,9 @@
 import Canvas
 import ClusterControl
 import ClusterTime
+import DashboardState
 import EffectRunner
 import Lessons
-import DashboardState
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -15,7 +15,7 @@ import Script
 
 /// A whole session on simulated nodes. Real time is simulated, too.
 final class SimulatedSession: EffectRunner {
-    var stage: Stage
+    var clusterManager: ClusterManager
     var model: Model
     /// The reasons of all lessons' failures that the screen has shown.
     private(set) var failures: [String] = []
@@ -55,16 +55,16 @@ final class SimulatedSession: EffectRunner {
         let options = SimulatedCluster.Options(nodes: nodes, seed: seed, latency: timing.latency, settings: settings)
         let first = SteppedCluster(options, standsInForReal: standsInForReal, pastBytes: pastBytes)
         first.hasFixedPlace = hasFixedPlace
-        stage = Stage(first)
+        clusterManager = ClusterManager(first)
         let speed = ClockSpeed(rate: isPaced ? 0.1 : 1, isAutomatic: isPaced)
         model = Model(Setup(size: size, speed: speed), ClusterTraits(of: first), electsInRealTime: isPaced)
         try? admit(first)
         let term = Term(UInt64(age))
         let log = Array(repeating: Entry(term: term, payload: .noop), count: age)
         for node in 1...nodes where age > 0 {
-            try? stage.cluster?.prepare(Boot(node: NodeID(node), term: term, log: log))
+            try? clusterManager.cluster?.prepare(Boot(node: NodeID(node), term: term, log: log))
         }
-        stage.cluster?.start()
+        clusterManager.cluster?.start()
         wait { self.present.leader?.commit ?? .zero > .zero }
     }
 
@@ -72,19 +72,19 @@ final class SimulatedSession: EffectRunner {
     init(opening script: Script, seed: UInt64, isRestoring: Bool) {
         self.seed = seed
         let first = SteppedCluster(.init(nodes: script.nodes ?? 5, seed: seed, latency: ClusterTiming.standard.latency))
-        stage = Stage(first)
+        clusterManager = ClusterManager(first)
         model = Model(Setup(size: Size(rows: 24, columns: 80), speed: ClockSpeed(rate: 1)), ClusterTraits(of: first))
         let subject =
-            isRestoring ? .restoring(script, then: nil, remark: nil) : Subject(of: script, named: "saved.raft")
-        update(.presenting(script, Start(subject)))
+            isRestoring ? .restoring(script, then: nil, remark: nil) : ActivitySubject(of: script, named: "saved.raft")
+        update(.presenting(script, ActivityStart(subject)))
     }
 
     /// The nodes on the screen; `nil` in a task.
-    var cluster: SimulatedCluster? { (stage.cluster as? SteppedCluster)?.cluster }
+    var cluster: SimulatedCluster? { (clusterManager.cluster as? SteppedCluster)?.cluster }
     var pace: Double { model.speed.rate }
     var storeTable: [String] { model.view().storeTable }
     var screen: String { model.view().text }
-    var presentation: Presentation? { model.run.presentation }
+    var activeLesson: ActiveLesson? { model.run.activeLesson }
     var task: TaskState? { model.run.activity.task }
     var line: String? { model.screen.typedLine?.text }
     var leader: Int { Int(present.leader?.id.rawValue ?? 0) }
@@ -105,7 +105,7 @@ final class SimulatedSession: EffectRunner {
         look()
     }
 
-    func begin(_ start: Start) throws { try apply(model.effect(for: .start(start))) }
+    func begin(_ start: ActivityStart) throws { try apply(model.effect(for: .start(start))) }
 
     /// Replaces the cluster as the command line does.
     func replaceCluster(by successor: Successor) {
@@ -126,16 +126,17 @@ final class SimulatedSession: EffectRunner {
     func wait(atMost seconds: Double = 600, until isDone: () -> Bool) -> Bool {
         let end = time + Int64(seconds * 1e9)
         while !isDone(), time < end {
-            guard let cluster = stage.cluster else {
-                stage.slowdown = model.slowdown
-                time += max(1_000_000, stage.delay(at: 0, pace: pace) ?? SimulatedSession.frame)
+            guard let cluster = clusterManager.cluster else {
+                clusterManager.slowdown = model.slowdown
+                time += max(1_000_000, clusterManager.delay(at: 0, pace: pace) ?? SimulatedSession.frame)
                 if let deadline = model.keyDeadline, time >= deadline { update(.silence) }
                 look()
                 continue
             }
             let rate = model.present.rate / Double(model.slowdown)
             let before = cluster.now
-            let step = max(1_000, min(SimulatedSession.frame, end - time, stage.delay(at: rate, pace: pace) ?? .max))
+            let step = max(
+                1_000, min(SimulatedSession.frame, end - time, clusterManager.delay(at: rate, pace: pace) ?? .max))
             cluster.waitForEvents(until: before + Interval(nanoseconds: Int64(Double(step) * rate) + 1))
             time += rate > 0 ? Int64(Double((cluster.now - before).nanoseconds) / rate) + 1 : 1_000_000 + step
             if let deadline = model.keyDeadline, time >= deadline { update(.silence) }
@@ -147,11 +148,11 @@ final class SimulatedSession: EffectRunner {
     /// Waits until the lesson needs its presenter, or is over.
     @discardableResult
     func awaitStep() -> Bool {
-        wait { presentation.map { $0.ending != nil || $0.isPresenting && present.rate == 0 } ?? true }
+        wait { activeLesson.map { $0.ending != nil || $0.isPresenting && present.rate == 0 } ?? true }
     }
 
     /// Waits until a task's picture has got to the end of its script, and has its verdict.
-    func awaitMove() { wait { stage.workbench == nil || stage.delay(at: 0, pace: pace) == nil } }
+    func awaitMove() { wait { clusterManager.taskDriver == nil || clusterManager.delay(at: 0, pace: pace) == nil } }
 
     func look() {
         readEvents()
@@ -159,7 +160,7 @@ final class SimulatedSession: EffectRunner {
         advanceTask(to: time, at: pace, slowdown: model.slowdown)
         if isPaced || model.run.isPlaying { _ = model.keepPace(at: time) }
         onLook(self)
-        if let ending = presentation?.ending, ending.isTrouble, failures.last != ending.text {
+        if let ending = activeLesson?.ending, ending.isTrouble, failures.last != ending.text {
             failures.append(ending.text)
         }
     }
@@ -167,11 +168,11 @@ final class SimulatedSession: EffectRunner {
     // MARK: - EffectRunner
 
     var auditedState: AuditedState { model.auditedState }
-    var timeline: Timeline? { model.run.chronicle.timeline }
+    var timeline: Timeline? { model.run.derived.timeline }
     var hasSlowMotion: Bool { true }
 
     func show(_ message: DashboardMessage) -> [Effect] { model.update(message) }
-    func readEvents() { if let cluster = stage.cluster { update(.events(takeEvents(), now: cluster.now)) } }
+    func readEvents() { if let cluster = clusterManager.cluster { update(.events(takeEvents(), now: cluster.now)) } }
 
     /// As in a terminal, the work that a step of the frozen clock has begun is finished.
     func settle() {
@@ -208,7 +209,7 @@ final class SimulatedSession: EffectRunner {
         let options = SimulatedCluster.Options(nodes: nodes ?? 5, seed: seed, latency: ClusterTiming.standard.latency)
         let cluster = SteppedCluster(options)
         cluster.hasPhones = replacement.successor == .phones
-        if case .reset = replacement.successor { cluster.hasFixedPlace = stage.cluster?.hasFixedPlace == true }
+        if case .reset = replacement.successor { cluster.hasFixedPlace = clusterManager.cluster?.hasFixedPlace == true }
         try admit(cluster)
         return cluster
     }

@@ -1,7 +1,7 @@
 import Canvas
+import DashboardState
 import EffectRunner
 import Effort
-import DashboardState
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -99,16 +99,16 @@ struct SlipTests {
         [false, true])
     func inLesson(word: String, hasFault: Bool) throws {
         let session = SimulatedSession()
-        try session.begin(Start(Subject(named: "leader-crash"), step: 3))
+        try session.begin(ActivityStart(ActivitySubject(named: "leader-crash"), step: 3))
         session.awaitStep()
         if hasFault { session.command("kill 2") }
         let before = facts(session)
         session.type(word, every: 1)
         session.wait(3)
-        #expect(session.line == word && session.presentation?.step == 3 && !session.model.moment.isPast)
+        #expect(session.line == word && session.activeLesson?.step == 3 && !session.model.moment.isPast)
         session.press(.control("u"))
         session.type("status\n", every: 0.1)
-        #expect(facts(session) == before && session.stage.suspended.isEmpty)
+        #expect(facts(session) == before && session.clusterManager.suspended.isEmpty)
     }
 
     @Test("the keys H, e and a leave the network healed")

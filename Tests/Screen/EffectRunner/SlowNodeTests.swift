@@ -1,9 +1,9 @@
+import DashboardState
 import EffectRunner
 import Effort
-import DashboardState
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Testing
 
 @testable import Dashboard

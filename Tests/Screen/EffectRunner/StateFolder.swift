@@ -1,10 +1,10 @@
-import Foundation
 import DashboardState
+import Foundation
 import RaftAudit
 import RaftCore
 import RaftEvents
-import TestSupport
 import Testing
+import TestSupport
 
 @testable import TerminalSession
 

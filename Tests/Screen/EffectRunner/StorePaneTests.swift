@@ -1,14 +1,14 @@
 import Canvas
+import DashboardState
+import Drawing
 import EffectRunner
 import Effort
 import KeyValue
-import DashboardState
-import Drawing
-import ScreenContent
 import RaftCore
 import RaftEvents
-import TestSupport
+import ScreenContent
 import Testing
+import TestSupport
 
 @testable import Dashboard
 

@@ -1,12 +1,12 @@
 import Canvas
 import Dashboard
-import EffectRunner
-import Effort
 import DashboardState
 import Drawing
-import ScreenContent
+import EffectRunner
+import Effort
 import RaftCore
 import RaftEvents
+import ScreenContent
 import ScreenSupport
 import Testing
 

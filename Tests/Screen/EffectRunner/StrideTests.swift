@@ -1,12 +1,12 @@
 import Canvas
 import ClusterControl
+import DashboardState
 import EffectRunner
 import Effort
-import DashboardState
-import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents
+import ScreenContent
 import ScreenSupport
 import Testing
 

@@ -1,12 +1,12 @@
 import Canvas
+import DashboardState
+import Drawing
 import EffectRunner
 import Effort
 import Lessons
-import DashboardState
-import Drawing
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 import ScreenSupport
 import Script
 import Testing
@@ -34,7 +34,7 @@ struct StudentTests {
 
     private func begin(at step: Int = 1) throws {
         session.scripts["own"] = try Script(parsing: StudentTests.lesson, nodes: nil)
-        try session.begin(Start(.lesson("own"), step: step))
+        try session.begin(ActivityStart(.lesson("own"), step: step))
         session.awaitStep()
     }
 
@@ -54,7 +54,7 @@ struct StudentTests {
         try begin()
         #expect(session.screen.contains("Your move: press  x  to kill n3."), "\(session.screen)")
         press(key)
-        #expect(session.presentation?.step == 2 && session.presentation?.isOffCourse == false && down == [3])
+        #expect(session.activeLesson?.step == 2 && session.activeLesson?.isOffCourse == false && down == [3])
     }
 
     @Test("at another node, the step's key is an experiment, and the screen says how to make the move")
@@ -63,14 +63,14 @@ struct StudentTests {
         session.type("2")
         #expect(session.screen.contains("press  3   x  to kill n3."), "\(session.screen)")
         session.press(.character("x"), andWait: 0.4)
-        #expect(session.presentation?.step == 1 && down == [2])
+        #expect(session.activeLesson?.step == 1 && down == [2])
     }
 
     @Test("Enter opens the node that the student has just selected")
     func chosenNode() throws {
         try begin()
         session.type("2\n")
-        #expect(session.presentation?.step == 1 && session.model.overlays.top?.traits.page == .node(NodeID(2)))
+        #expect(session.activeLesson?.step == 1 && session.model.overlays.top?.traits.page == .node(NodeID(2)))
     }
 
     @Test("Enter goes on in a view, and the step's key at a step that the student has turned back to")
@@ -78,16 +78,16 @@ struct StudentTests {
         try begin()
         session.type("D", every: 0.4)
         press(.enter)
-        #expect(session.presentation?.step == 2)
+        #expect(session.activeLesson?.step == 2)
         session.type("px", every: 0.4)
-        #expect(session.presentation?.step == 2 && session.presentation?.isOffCourse == false)
+        #expect(session.activeLesson?.step == 2 && session.activeLesson?.isOffCourse == false)
     }
 
     @Test("an experiment after the first answer doesn't erase that answer")
     func answerStays() throws {
         try begin(at: 2)
         session.type("2nXn", every: 0.4)
-        #expect(session.wait { session.presentation?.step == 3 })
+        #expect(session.wait { session.activeLesson?.step == 3 })
         #expect(session.model.moment.plan.score(in: "own") == "You answered 1 of 1 question right.")
     }
 
@@ -97,7 +97,7 @@ struct StudentTests {
         try begin()
         #expect(!session.screen.contains("Your move"))
         session.press(.enter)
-        #expect(session.presentation?.step == 1 && session.model.overlays.top != nil)
+        #expect(session.activeLesson?.step == 1 && session.model.overlays.top != nil)
     }
 
     @Test("an answer's digit selects no node, so Enter shows the answer")
@@ -125,7 +125,7 @@ struct StudentTests {
     func core(item: Course.Item) throws {
         session.replaceCluster(by: .lesson(item.name, step: 1))
         var moves = 0
-        while session.awaitStep(), let presentation = session.presentation, !presentation.phase.hasEnded {
+        while session.awaitStep(), let activeLesson = session.activeLesson, !activeLesson.phase.hasEnded {
             if session.model.moment.isAsking { session.type("1") }
             let move = session.model.moment.move
             if let move {
@@ -133,7 +133,7 @@ struct StudentTests {
                 #expect(session.screen.contains("press  \(move.key.rawValue)  to \(move.words)."), "\(session.screen)")
             }
             session.press(move?.key.rawValue.first.map { .character($0) } ?? .enter, andWait: 0.4)
-            try #require(session.presentation?.interference == presentation.interference)
+            try #require(session.activeLesson?.interference == activeLesson.interference)
         }
         #expect(try moves == Lesson(named: item.name)?.script().moves.count && session.failures.isEmpty)
     }
@@ -191,7 +191,7 @@ struct StudentTests {
         #expect(later.screen.contains("from the beginning (at step 4)"), "\(later.screen)")
         later.press(.enter)
         later.awaitStep()
-        #expect(later.presentation?.name == "basics" && later.presentation?.step == 4)
+        #expect(later.activeLesson?.name == "basics" && later.activeLesson?.step == 4)
     }
 
     @Test("a lesson that was taken to its end begins at its first step again", .long)
@@ -208,7 +208,7 @@ struct StudentTests {
         session.update(.planned(LecturePlan(progress: ["visit 1 copies step 99", "visit x basics step 2", "visit 2"])))
         session.type("s\n")
         session.awaitStep()
-        #expect(session.presentation?.name == "copies" && session.presentation?.progress == "7 of 7")
+        #expect(session.activeLesson?.name == "copies" && session.activeLesson?.progress == "7 of 7")
     }
 
     @Test(

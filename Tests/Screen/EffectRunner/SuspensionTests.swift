@@ -1,8 +1,8 @@
 import Canvas
 import ClusterControl
+import DashboardState
 import EffectRunner
 import Effort
-import DashboardState
 import RaftCore
 import RaftEvents
 import Testing
@@ -21,15 +21,15 @@ struct SuspensionTests {
         "the cluster waits during an answer or a lesson, and returns as it was", .long,
         arguments: ["faq 4", "lesson election"])
     func returns(line: String) {
-        let (before, events) = (session.present, session.model.run.chronicle.timeline.endIndex)
+        let (before, events) = (session.present, session.model.run.derived.timeline.endIndex)
         session.command(line)
         session.wait(10)
         #expect(!hasData)
-        let lessons = session.stage.cluster as? SteppedCluster
+        let lessons = session.clusterManager.cluster as? SteppedCluster
         session.update(.action(.endLesson))
         session.readEvents()
         #expect(session.present.nodes == before.nodes && Faults(session.present) == Faults(before))
-        #expect(session.model.run.chronicle.timeline.endIndex > events && lessons?.isClosed == true)
+        #expect(session.model.run.derived.timeline.endIndex > events && lessons?.isClosed == true)
         session.type(">get mine\n")
         session.wait(1)
         #expect(session.screen.contains("> set mine 7") && session.screen.contains("7: read in term"))
@@ -38,7 +38,7 @@ struct SuspensionTests {
     @Test("it returns by itself after an answer's last step, also after two answers")
     func afterAnswer() {
         session.command("faq 4", "faq 2")
-        for _ in 1...30 where session.awaitStep() && session.presentation != nil { session.press(.pageDown) }
+        for _ in 1...30 where session.awaitStep() && session.activeLesson != nil { session.press(.pageDown) }
         #expect(hasData && session.screen.contains("Your cluster is back"))
     }
 
@@ -47,12 +47,12 @@ struct SuspensionTests {
         session.type(keys, every: 0.5)
         #expect(!hasData)
         session.type("uu", every: 0.5)
-        #expect(hasData && session.present[NodeID(5)]?.isRunning == false && session.stage.suspended.isEmpty)
+        #expect(hasData && session.present[NodeID(5)]?.isRunning == false && session.clusterManager.suspended.isEmpty)
     }
 
     @Test("a reset keeps the options, undo reverts new faults first, and a write closes the old cluster", .long)
     func untilWrite() {
-        let old = session.stage.cluster as? SteppedCluster
+        let old = session.clusterManager.cluster as? SteppedCluster
         session.command("reset", "get mine", "kill 1", "undo")
         #expect(session.present.settings?.options.contains("prevote") == false && !hasData && old?.isClosed == false)
         session.command("set x 1", "undo")
@@ -110,7 +110,7 @@ struct SuspensionTests {
     func sameSpeed() {
         session.command("speed 2", "lesson election")
         session.type("qq", every: 0.5)
-        let timeline = session.model.run.chronicle.timeline
+        let timeline = session.model.run.derived.timeline
         let speeds = timeline.indices.count {
             if case .command(let done) = timeline[$0].kind { done.command == .speed(2) } else { false }
         }

@@ -1,14 +1,14 @@
 import Canvas
+import DashboardState
 import EffectRunner
 import Effort
 import Homework
 import Lessons
-import DashboardState
 import RaftCore
 import RaftEvents
 import Script
-import TestSupport
 import Testing
+import TestSupport
 
 @testable import Dashboard
 
@@ -49,9 +49,9 @@ struct TaskTests {
 
     /// Returns what `grade` says about the file that `save` writes.
     private func grade() throws -> Assessment {
-        let workbench = try #require(session.stage.workbench)
-        let task = try #require(HomeworkTask(named: workbench.assignment.name)).script()
-        let file = try Script(parsing: workbench.file(savedAt: "today"), nodes: task.nodes)
+        let taskDriver = try #require(session.clusterManager.taskDriver)
+        let task = try #require(HomeworkTask(named: taskDriver.assignment.name)).script()
+        let file = try Script(parsing: taskDriver.file(savedAt: "today"), nodes: task.nodes)
         return try Assessment(of: file, by: task)
     }
 
@@ -110,7 +110,7 @@ struct TaskTests {
     func luck() throws {
         let verdicts = try (1...3).map { node in
             let script = try Script(parsing: "cluster 3\nforbid hold-timer\nexpect leader \(node)", nodes: nil)
-            try session.begin(Start(.task(script, name: "own")))
+            try session.begin(ActivityStart(.task(script, name: "own")))
             play(["\n "])
             return task?.progress.verdict
         }
@@ -266,7 +266,7 @@ struct TaskTests {
         play(["t||3t", "n"])
         #expect(task?.name == "half-enough")
         session.replaceCluster(by: .lesson(Course.name(ofStory: .majorityElects), step: 1))
-        for _ in 1...30 where session.awaitStep() && session.presentation?.ending == nil {
+        for _ in 1...30 where session.awaitStep() && session.activeLesson?.ending == nil {
             session.press(.pageDown, andWait: 0.5)
         }
         #expect(session.screen.contains("n: next story, \"Commit only what a majority stores\""))

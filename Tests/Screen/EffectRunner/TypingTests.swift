@@ -1,7 +1,7 @@
 import Canvas
+import DashboardState
 import EffectRunner
 import Effort
-import DashboardState
 import RaftCore
 import RaftEvents
 import Testing
@@ -25,7 +25,7 @@ struct TypingTests {
         #expect(session.line == word.replacing("/", with: ""), "\(session.screen)")
         #expect(session.model.setup.display.showsDetails == display.showsDetails)
         session.press(.enter, andWait: 0.5)
-        #expect(session.presentation?.name.hasPrefix(lesson) == true, "\(session.presentation?.name ?? "")")
+        #expect(session.activeLesson?.name.hasPrefix(lesson) == true, "\(session.activeLesson?.name ?? "")")
     }
 
     @Test(
@@ -46,7 +46,7 @@ struct TypingTests {
     func noMatch() {
         session.type("s", every: 3)
         session.type("zzz\n", every: 0.25)
-        #expect(session.presentation == nil && session.screen.contains("Nothing in the list"))
+        #expect(session.activeLesson == nil && session.screen.contains("Nothing in the list"))
         session.press(.escape)
         #expect(session.line == nil && session.screen.contains("basics"))
     }

@@ -1,9 +1,9 @@
 import Dashboard
+import DashboardState
 import EffectRunner
 import Lessons
-import DashboardState
-import ScreenContent
 import RaftEvents
+import ScreenContent
 import Testing
 
 /// The moves of tasks and exercises at the automatic pace.

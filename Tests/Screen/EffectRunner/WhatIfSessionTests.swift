@@ -1,16 +1,16 @@
 import Canvas
 import ClusterControl
-import Effort
 import DashboardState
-import ScreenContent
+import Effort
 import RaftCore
 import RaftEvents
+import ScreenContent
 import ScreenSupport
 import Testing
 
 @testable import Dashboard
-@testable import EffectRunner
 @testable import Drawing
+@testable import EffectRunner
 
 /// Commands in the past, from the key to the screen.
 struct WhatIfSessionTests {
@@ -129,17 +129,17 @@ struct WhatIfSessionTests {
         session.type("X")
         #expect(sentences(in: session).last?.hasPrefix("x←1 was lost") == true)
         leave()
-        #expect(session.model.run.past?.index == earlier && session.stage.suspended.isEmpty)
+        #expect(session.model.run.past?.index == earlier && session.clusterManager.suspended.isEmpty)
     }
 
     @Test("a command that is impossible at that moment begins nothing", .long)
     func refused() throws {
         write(in: session)
         try goBack(2, in: session)
-        let count = session.model.run.chronicle.timeline.endIndex
+        let count = session.model.run.derived.timeline.endIndex
         session.type("H")
         #expect(session.screen.contains("no such link is cut") && session.model.moment.isPast)
-        #expect(session.stage.suspended.isEmpty && session.model.run.chronicle.timeline.endIndex == count)
+        #expect(session.clusterManager.suspended.isEmpty && session.model.run.derived.timeline.endIndex == count)
     }
 
     @Test("a what-if at the moment of a command doesn't have its effect, like the picture")
@@ -175,8 +175,9 @@ struct WhatIfSessionTests {
         session.type(keys, every: 0.1)
         session.wait(1)
         #expect(
-            !session.model.run.isWhatIf && session.stage.suspended.values.map { $0.occupant.cluster != nil } == [true])
-        session.type(session.presentation == nil ? "uu" : "qq", every: 0.4)
+            !session.model.run.isWhatIf
+                && session.clusterManager.suspended.values.map { $0.occupant.cluster != nil } == [true])
+        session.type(session.activeLesson == nil ? "uu" : "qq", every: 0.4)
         #expect(session.cluster === real && !session.model.moment.isPast && session.present.rate > 0)
         #expect(session.present.nodes.allSatisfy { $0.isRunning })
     }
@@ -192,7 +193,8 @@ struct WhatIfSessionTests {
         session.type("uu", every: 0.4)
         #expect(session.model.run.isWhatIf)
         #expect(
-            (session.model.moment.ownRun.flatMap { session.stage.occupant(of: $0).cluster } as? SteppedCluster)?.cluster
+            (session.model.moment.ownRun.flatMap { session.clusterManager.occupant(of: $0).cluster } as? SteppedCluster)?
+                .cluster
                 === old)
         #expect(session.model.moment.mainRun.isWhatIf == false)
     }
@@ -210,7 +212,7 @@ struct WhatIfSessionTests {
     @Test("typed logs keep their names in a what-if, and q q returns to them")
     func board() throws {
         session.type(":futures 1,1,3 1,2 1 leader=1 names=A,B,C\n")
-        session.wait { session.presentation?.ending != nil }
+        session.wait { session.activeLesson?.ending != nil }
         session.type(" ", every: 20)
         let board = try #require(session.cluster)
         session.press(.home)
@@ -220,7 +222,7 @@ struct WhatIfSessionTests {
         )
         #expect(session.present[NodeID(2)]?.log.last == LogIndex(2))
         leave()
-        #expect(session.cluster === board && session.presentation?.typed != nil)
+        #expect(session.cluster === board && session.activeLesson?.typed != nil)
     }
 
     @Test("a branch from a moment during a lesson undoes the faults of that moment")
@@ -229,7 +231,7 @@ struct WhatIfSessionTests {
         session.awaitStep()
         leave()
         session.wait(10)
-        session.send(.pointed(.event(session.model.run.presentationEnd - 1)))
+        session.send(.pointed(.event(session.model.run.lessonEnd - 1)))
         #expect(session.model.moment.clusterState.nodes.contains { $0.isTimerHeld })
         session.type("x", every: 0.5)
         #expect(session.model.run.isWhatIf && !session.present.nodes.contains { $0.isTimerHeld })

@@ -1,9 +1,9 @@
 import Canvas
-import TextColumns
-import Effort
 import Drawing
-import TestSupport
+import Effort
 import Testing
+import TestSupport
+import TextColumns
 
 struct AbbreviationTests {
     @Test(

@@ -2,8 +2,8 @@ import Effort
 import RaftEvents
 import Testing
 
-@testable import ScreenContent
 @testable import RaftCore
+@testable import ScreenContent
 
 /// The checks come from a node's reports. These tests compare them with its memory before and after each message.
 struct ChecksTests {
@@ -30,7 +30,7 @@ struct ChecksTests {
             rule == nil ? Self.wanted.isSubset(of: seen) : !isWanted || seen.contains { $0.hasSuffix("skipped") }
         }
         for seed in 1...12 as ClosedRange<UInt64> where Effort.rounds(1, thorough: 12).contains(seed) || !isReached {
-            var session = Session(nodes: [3, 5, 4][Int(seed % 3)], seed: seed)
+            var session = ObservedCluster(nodes: [3, 5, 4][Int(seed % 3)], seed: seed)
             let options = ["option prevote off", "option checkquorum off", "option noop off"].prefix(Int(seed % 4))
             for line in options + (rule.map { ["rule \($0.name) off"] } ?? []) { try session.perform(line) }
             for _ in 1...250 {
@@ -48,7 +48,7 @@ struct ChecksTests {
 
     @Test("without the report of a skip, as in an older trace, a rule that is off gives no yes")
     func olderTrace() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("cut 1-4", "set x 2 via 1", "rule electionRestriction off", "timeout 4")
         let skip = try #require(session.recent.rules.firstSkips[Rule.electionRestriction.name])
         #expect(session.checks(at: skip.index)?.steps.last?.answer == .skipped)
@@ -61,7 +61,7 @@ struct ChecksTests {
 
     @Test("an entry that is accepted after a different one is marked, with the follower's own term")
     func skippedMatch() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("isolate 1", "set x 2 via 1 &", "timeout 2", "timeout 3", "rule logMatching off", "heal")
         let skip = try #require(session.recent.rules.firstSkips[Rule.logMatching.name])
         let step = try #require(session.checks(at: skip.index)?.steps.first { $0.answer == .skipped })
@@ -70,7 +70,7 @@ struct ChecksTests {
 
     @Test("a rule that is off is marked only once it makes a difference")
     func firstSkip() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("rule electionRestriction off", "timeout 2", "set x 2 via 2")
         #expect(session.recent.rules.firstSkips.isEmpty)
         try session.run("cut 2-4", "set x 3 via 2", "timeout 4")
@@ -100,7 +100,7 @@ private struct Witness {
     private let after: Raft
 
     /// Returns `nil` unless a node that works has handled this message.
-    init?(ofDeliveryAt index: Int, in session: Session, before: [NodeID: Raft]) {
+    init?(ofDeliveryAt index: Int, in session: ObservedCluster, before: [NodeID: Raft]) {
         guard let message = session.window.message(arrivingAt: index)?.message, let earlier = before[message.to],
             let after = session.memories[message.to], session.state[message.to]?.isPaused == false,
             earlier.violation == nil, after.violation == nil

@@ -14,8 +14,8 @@ struct FoldingTests {
     }
 
     /// Three nodes with `x←2` at index 3, `x←3` at index 4, and so on.
-    private func session(entries: Int) throws -> Session {
-        var session = try Session.led(nodes: 3)
+    private func session(entries: Int) throws -> ObservedCluster {
+        var session = try ObservedCluster.led(nodes: 3)
         for value in 2..<entries {
             try session.perform("set x \(value) via 1 as c\(value)")
             session.pass(.milliseconds(5))
@@ -28,7 +28,7 @@ struct FoldingTests {
         "under random faults, each index is in one slot, and no band hides a difference without a mark", .long,
         arguments: 1...8)
     func truth(seed: UInt64) throws {
-        var session = Session(seed: seed)
+        var session = ObservedCluster(seed: seed)
         var bands = 0
         try session.run("load 20/s")
         for step in 1...150 {

@@ -7,8 +7,8 @@ import Testing
 
 /// The second line of the screen.
 struct HeadlineTests {
-    private func session(after commands: [String]) throws -> Session {
-        var session = try Session.led()
+    private func session(after commands: [String]) throws -> ObservedCluster {
+        var session = try ObservedCluster.led()
         for command in commands { try session.run(command) }
         return session
     }
@@ -108,7 +108,7 @@ struct HeadlineTests {
     func unfinished() throws {
         let stuck = try session(after: ["kill 2 3 4", "set y 1 via 1 as c1 &", "set y 2 via 1 as c2 &"])
         #expect(stuck.sentence.hasSuffix("y←1 waits: n1 knows of 2 of the 3 copies that it needs. set y 2 waits, too."))
-        var adding = try Session.led(nodes: 3)
+        var adding = try ObservedCluster.led(nodes: 3)
         try adding.perform("add 4")
         adding.pass(.milliseconds(5))
         try adding.run("kill 4")
@@ -157,7 +157,7 @@ struct HeadlineTests {
     func verdicts() throws {
         var seen: Set<Bool> = []
         for seed in Effort.rounds(150, thorough: 1_000) {
-            var session = try Session.led()
+            var session = try ObservedCluster.led()
             var random = Generator(seed: seed)
             for _ in 0...random.below(3) {
                 let (node, other) = (1 + random.below(5), 1 + random.below(5))

@@ -10,7 +10,7 @@ import Testing
 struct HistoryTests {
     /// Returns the lines that some commands leave, once they are no longer fresh.
     private func lines(after commands: [String]) throws -> [String] {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         for command in commands { try session.run(command) }
         session.pass(.milliseconds(500))
         return Array(session.history.drop { !$0.contains("set x 1") }.dropFirst())
@@ -18,7 +18,7 @@ struct HistoryTests {
 
     @Test("the steps of a write stay beside its answer while that is fresh, and then fold into it")
     func steps() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.perform("set y 7 via 1")
         session.pass(.milliseconds(70))
         let fresh = session.history.suffix(5)
@@ -29,7 +29,7 @@ struct HistoryTests {
 
     @Test("a write that waits keeps its first step while other writes end")
     func waitingWrite() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("isolate 1", "timeout 2", "set y 1 via 1 as c2 &", "set z 1 via 2", "kill 5")
         #expect(session.history.filter { $0.contains("reached") } == ["set y 1 reached the replaced leader n1."])
     }
@@ -44,7 +44,7 @@ struct HistoryTests {
 
     @Test("a run counts each kind of result, and leaves the newest value in sight")
     func tally() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         for _ in 1...2 { try session.run("set y 1 via 2", "get x via 1", "set y 2 via 1", "get y via 1") }
         session.pass(.milliseconds(500))
         #expect(session.history.last == "n1 answered get y: 2.")
@@ -67,18 +67,18 @@ struct HistoryTests {
 
     @Test("faults get one line each, although the nodes report them after the next command")
     func lateReports() throws {
-        var session = try Session.led()
-        var (narrator, state) = (session.narrator, session.state)
+        var session = try ObservedCluster.led()
+        var (historyBuilder, state) = (session.historyBuilder, session.state)
         let first = session.events.count
         for line in ["isolate 5", "kill 2", "pause 3"] { try session.perform(line) }
         session.pass(.milliseconds(1))
         func isCommand(_ event: Event) -> Bool { if case .command = event.kind { true } else { false } }
         let events = session.events[first...]
         for (index, event) in zip(first..., events.filter(isCommand) + events.filter { !isCommand($0) }) {
-            narrator.apply(event, index: index, before: state, session.recent)
+            historyBuilder.apply(event, index: index, before: state, session.recent)
             state.apply(event)
         }
-        let lines = narrator.history.lines.filter { $0.index >= first }.map(\.news.text)
+        let lines = historyBuilder.history.lines.filter { $0.index >= first }.map(\.news.text)
         #expect(lines == ["n5 was cut off from all other nodes.", "n2 was killed.", "n3 was paused."])
     }
 
@@ -90,7 +90,7 @@ struct HistoryTests {
 
     @Test("each write that is committed after its client has given up gets a line")
     func lateCommits() throws {
-        var session = try Session.led(nodes: 3)
+        var session = try ObservedCluster.led(nodes: 3)
         try session.run("kill 2 3", "set c 1 via 1 as p &", "set d 1 via 1 as q &")
         session.pass(.seconds(10))
         try session.run("revive 2")
@@ -107,7 +107,7 @@ struct HistoryTests {
 
     @Test("the steps of a read name the call that waits at their node")
     func twoReads() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("partition 1,2 | 3,4,5", "pause 3", "get x via 2 as p &", "get y via 3 as q &")
         session.pass(.seconds(1))
         let steps = session.news.map(\.news.text).filter { $0.contains("n2 asked n1") }
@@ -149,7 +149,7 @@ struct HistoryTests {
 
     @Test("a new leader has sent a write only when a message carries it")
     func sentWrite() throws {
-        var session = try Session.led(nodes: 3)
+        var session = try ObservedCluster.led(nodes: 3)
         try session.perform("timeout 2")
         for _ in 0..<200 where session.state.leader?.id != NodeID(2) { session.pass(.milliseconds(1)) }
         try session.run("set y 7 via 2")
@@ -163,7 +163,7 @@ struct HistoryTests {
 
     @Test("a further fault doesn't change why a write has survived")
     func fateAfterSecondFault() throws {
-        var session = try Session.led(nodes: 3)
+        var session = try ObservedCluster.led(nodes: 3)
         try session.run("cut 2>1 3>1", "set y 7 via 1")
         try session.run("timeout 2")
         try session.perform("set z 1 via 2 as other")
@@ -180,7 +180,7 @@ struct HistoryTests {
 
     @Test("elections that keep failing are counted while they go on")
     func hopelessElections() throws {
-        var session = Session()
+        var session = ObservedCluster()
         session.pass(.seconds(1))
         let leader = try #require(session.state.leader?.id.rawValue)
         try session.run("option prevote off", "kill \(leader) \(leader % 5 + 1) \((leader + 1) % 5 + 1)")
@@ -203,7 +203,7 @@ struct HistoryTests {
 
     @Test("leaders that come and go share a line", .long)
     func churn() throws {
-        var session = Session()
+        var session = ObservedCluster()
         try session.run("loss 50%")
         session.pass(.seconds(40))
         #expect(session.history.count < 20, "\(session.history)")
@@ -213,9 +213,10 @@ struct HistoryTests {
     @Test("under random faults, each fault, election and answer is in the history", .long)
     func completeness() {
         for seed in Effort.rounds(20, thorough: 200) {
-            var session = Session(nodes: seed.isMultiple(of: 2) ? 3 : 5, seed: seed)
+            var session = ObservedCluster(nodes: seed.isMultiple(of: 2) ? 3 : 5, seed: seed)
             for _ in 1...300 { session.wander() }
-            #expect(HistoryWitness.omissions(in: session.narrator.history, of: session.events) == [], "seed \(seed)")
+            #expect(
+                HistoryWitness.omissions(in: session.historyBuilder.history, of: session.events) == [], "seed \(seed)")
         }
     }
 }

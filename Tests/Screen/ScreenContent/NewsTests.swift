@@ -13,7 +13,7 @@ struct NewsTests {
     func truth() {
         var kinds: Set<Substring> = []
         for seed in Effort.rounds(30, thorough: 200) {
-            var session = Session(nodes: seed.isMultiple(of: 2) ? 3 : 5, seed: seed)
+            var session = ObservedCluster(nodes: seed.isMultiple(of: 2) ? 3 : 5, seed: seed)
             for _ in 1...200 {
                 session.wander { session, before, index in
                     for (news, _) in session.news.reversed().prefix(while: { $0.index >= index }) {
@@ -31,7 +31,7 @@ struct NewsTests {
 
     @Test("a retry is marked at once, also if a leader appends it together with other entries")
     func retryInBatch() throws {
-        var session = try Session.led(nodes: 3)
+        var session = try ObservedCluster.led(nodes: 3)
         try session.run("pause 1")
         try session.perform("incr x &")
         session.pass(.milliseconds(700))

@@ -18,7 +18,7 @@ struct PainterTests {
         "in every size, each node is on the screen or is counted as left out", .long,
         arguments: Effort.sample(of: 1...9))
     func sizes(count: Int) {
-        var session = Session(nodes: count, seed: UInt64(count))
+        var session = ObservedCluster(nodes: count, seed: UInt64(count))
         for _ in 1...12 {
             for _ in 1...12 { session.wander() }
             let picture = session.picture { $0.isStill = true }
@@ -39,7 +39,7 @@ struct PainterTests {
         arguments: [3, 5], [Size(rows: 20, columns: 80), Size(rows: 24, columns: 80), Size(rows: 36, columns: 120)])
     func walls(count: Int, size: Size) throws {
         for mask in 1..<1 << (count - 1) {
-            var session = try Session.led(nodes: count)
+            var session = try ObservedCluster.led(nodes: count)
             let sides = [0, 1].map { bit in (1...count).filter { mask >> ($0 - 1) & 1 == bit }.map(String.init) }
             try session.run("partition " + sides.map { $0.joined(separator: ",") }.joined(separator: " | "))
             let painter = Painter(session.picture, size: size)
@@ -97,7 +97,7 @@ struct PainterTests {
 
     @Test("a box is filled, also in plain text, only on the nodes that know of the commit")
     func boxes() throws {
-        var session = try Session.led(nodes: 3)
+        var session = try ObservedCluster.led(nodes: 3)
         try session.run("hold 2>1 3>1", "set y 7 via 1", "hold 1>2 1>3", "release 2>1")
         let text = self.text(session.picture, 80, 24)
         #expect(text.contains(/n1 ★ .*▐ *t1 y←7 *▌ +│ +1   7/), "\(text)")
@@ -106,7 +106,7 @@ struct PainterTests {
 
     @Test("in a long log, the newest entry and the beginning of a conflict keep their words")
     func longLog() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("load 100/s", "load off", "isolate 1", "set lost 1 via 1", "timeout 2")
         try session.run("load 500/s", "get x", "load off", "set new 2 via 2")
         let text = self.text(session.picture, 80, 24)
@@ -115,7 +115,7 @@ struct PainterTests {
 
     @Test("a value that doesn't fit is cut with a mark", arguments: pictureSizes)
     func cutValues(size: Size) throws {
-        var session = try Session.led(nodes: 3)
+        var session = try ObservedCluster.led(nodes: 3)
         let value = "5" + String(repeating: "0", count: 60)
         try session.run("set x \(value) via 1")
         let text = Painter(session.picture, size: size).paint().text
@@ -126,7 +126,7 @@ struct PainterTests {
         "the commit mark never stands at an earlier index, and a short log isn't drawn as empty", .long,
         arguments: Effort.sample(of: pictureSizes))
     func gaps(size: Size) throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run(
             "kill 5", "load 100/s", "load off", "kill 4", "set a 1 via 1", "set b 1 via 1", "kill 3", "set c 1 via 1")
         let text = Painter(session.picture, size: size).paint().text
@@ -139,7 +139,7 @@ struct PainterTests {
         "a link within a side goes around the wall", .long, arguments: 1...5,
         [Size(rows: 24, columns: 80), Size(rows: 36, columns: 120)])
     func detours(isolated: Int, size: Size) throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("isolate \(isolated)")
         let painter = Painter(session.picture, size: size)
         let network = NetworkPainter(painter.picture, try #require(painter.layout.ring), painter.options)
@@ -154,7 +154,7 @@ struct PainterTests {
 
     @Test("an isolated leader that was replaced has its note", arguments: Effort.sample(of: 1...5))
     func note(leader: Int) throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         if leader > 1 { try session.run("transfer \(leader)") }
         try session.run("isolate \(leader)", "timeout \(leader % 5 + 1)")
         #expect(text(session.picture, 80, 24).contains("n\(leader) hasn't"), "\(text(session.picture, 80, 24))")
@@ -162,7 +162,7 @@ struct PainterTests {
 
     @Test("a cut in one direction is named on its line")
     func oneWay() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("cut 4>1")
         #expect(text(session.picture, 80, 24).contains(" n4→n1 cut "))
     }

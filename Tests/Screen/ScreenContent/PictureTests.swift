@@ -1,6 +1,6 @@
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Testing
 
 /// The picture of the moments that a lecture shows.
@@ -13,8 +13,8 @@ struct PictureTests {
     private let nodes = (1...5).map { NodeID($0) }
 
     /// n1 leads n2 behind a wall, where x←2 waits. n4 leads the others.
-    private func twoLeaders() throws -> Session {
-        var session = try Session.led()
+    private func twoLeaders() throws -> ObservedCluster {
+        var session = try ObservedCluster.led()
         try session.run("partition 1,2 | 3,4,5", "set x 2 via 1", "timeout 4", "set x 3 via 4")
         return session
     }
@@ -35,7 +35,7 @@ struct PictureTests {
 
     @Test("a leader counts the nodes that it has heard, not those that it can reach")
     func heard() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.perform("isolate 1")
         #expect(session.picture.cards[0].fact == .heard(tally(5)))
         session.pass(.milliseconds(120))
@@ -44,7 +44,7 @@ struct PictureTests {
 
     @Test("a side's majority counts only voters that can answer", arguments: ["kill 3", "pause 3"])
     func sides(fault: String) throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("partition 1,2 | 3,4,5", fault)
         #expect(session.picture.sides.map(\.tally.yes.count) == [2, 2])
         #expect(session.sentence.contains(/Nothing can commit: n3 is \w+, and n1 and n2 are cut off from the others\./))
@@ -52,7 +52,7 @@ struct PictureTests {
 
     @Test("a bridge and a chain have no wall", arguments: ["cut 1-4 1-5 2-4 2-5", "cut 1-3 1-4 1-5 2-4 2-5 3-5"])
     func bridge(cuts: String) throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run(cuts)
         #expect(session.picture.sides.isEmpty)
         #expect(session.picture.links.count(where: \.isFaulty) == cuts.count { $0 == "-" })
@@ -61,7 +61,7 @@ struct PictureTests {
     @Test("cards keep their seats unless a side's nodes aren't neighbours, and then as few move as possible")
     func seats() {
         func seats(_ groups: [[Int]]) -> [Int] {
-            Seating.seats(for: groups.map { NodeSet($0.map { NodeID($0) }) }).map { Int($0.rawValue) }
+            RingOrder.seats(for: groups.map { NodeSet($0.map { NodeID($0) }) }).map { Int($0.rawValue) }
         }
         #expect(seats([[1, 2], [3, 4, 5]]) == [1, 2, 3, 4, 5])
         #expect(seats([[1, 5], [2], [3, 4]]) == [1, 2, 3, 4, 5])
@@ -82,7 +82,7 @@ struct PictureTests {
 
     @Test("a write ends visibly at a wall and at a dead node")
     func losses() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("isolate 5", "kill 4")
         try session.perform("set y 7 via 1")
         session.pass(.milliseconds(35))
@@ -93,7 +93,7 @@ struct PictureTests {
 
     @Test("a message with several entries names the last one, and counts the others in words")
     func severalEntries() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("option checkquorum off", "isolate 1")
         try session.run("incr c via 1 as a &", "incr c via 1 as b &")
         try session.perform("heal")
@@ -107,7 +107,7 @@ struct PictureTests {
 
     @Test("a message that died with its sender leaves the picture when the sender is back")
     func lostWithSender() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("hold 2>1", "set y 7 via 1")
         try session.perform("kill 2")
         session.pass(.milliseconds(1))
@@ -130,7 +130,7 @@ struct PictureTests {
 
     @Test("the cluster's commit mark stays when every node has forgotten its commit index")
     func commitMark() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("kill 1 2 3 4 5", "revive 1")
         #expect(session.picture.logs.committed == LogIndex(2))
         #expect(session.picture.logs.rows[0].commit == .zero)
@@ -139,21 +139,21 @@ struct PictureTests {
 
     @Test("with a rule switched off, the sentence doesn't promise that nothing can commit")
     func ruleOff() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("rule electionRestriction off", "kill 3 4 5")
         #expect(session.sentence == "n1 leads term 1. There is no majority: n3, n4 and n5 are down.")
     }
 
     @Test("a voter's card says whom it has refused")
     func refusedVote() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("isolate 4", "set y 1 via 1", "kill 1", "heal", "timeout 4")
         #expect(session.picture.cards[1].fact == .refused(nodes[3]))
     }
 
     @Test("a split vote is named only when no candidate can win")
     func splitVote() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("kill 1", "hold 2>3 2>4 2>5 4>2 4>3 4>5", "timeout 2", "timeout 4")
         #expect(session.sentence.contains("n2 and n4 ask for votes in term 2."))
         try session.run("release 2>3", "release 4>5")
@@ -169,7 +169,7 @@ struct PictureTests {
 
     @Test("a read names the node that has answered it")
     func readNode() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("get x")
         #expect(session.history.last == "n1 answered get x: 1.")
     }

@@ -1,18 +1,18 @@
 import Effort
 import KeyValue
-import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Script
-import TestSupport
 import Testing
+import TestSupport
 
 /// What the picture and conditions say about stores and entries that they know only in part.
 struct StoreTests {
     /// Three nodes with `x` and this many other keys. n2 has restarted from a snapshot.
-    private func restarted(keys: Int) throws -> Session {
-        var session = try Session.led(nodes: 3)
+    private func restarted(keys: Int) throws -> ObservedCluster {
+        var session = try ObservedCluster.led(nodes: 3)
         for number in 1...keys { try session.perform("set k\(number) v via 1") }
         session.pass(.seconds(1))
         try session.run("snapshot 2", "kill 2", "revive 2")
@@ -49,7 +49,7 @@ struct StoreTests {
 
     @Test("a store is unknown after a change was missed")
     func gap() throws {
-        var session = try Session.led(nodes: 3)
+        var session = try ObservedCluster.led(nodes: 3)
         try session.run("set x 2", "set y 3")
         let events = session.events.filter {
             if case .node(_, _, .applied(let applied)) = $0.kind { applied.value != "2".bytes } else { true }
@@ -60,7 +60,7 @@ struct StoreTests {
 
     @Test("the most recently changed key is first, and values that are behind are marked")
     func differences() throws {
-        var session = try Session.led(nodes: 3)
+        var session = try ObservedCluster.led(nodes: 3)
         try session.run("set alice 100", "set bob 50", "isolate 3", "set eve 5", "set bob 70")
         let logs = session.picture.logs
         let rows = logs.rows.map { $0.store?.values.map { $0.text + ($0.isBehind ? "*" : "") } }
@@ -76,7 +76,7 @@ struct StoreTests {
 
     @Test("entries from a disk are known like those from messages")
     func entries() throws {
-        var session = try Session.led(nodes: 3)
+        var session = try ObservedCluster.led(nodes: 3)
         try session.run("kill 2", "revive 2")
         let events = session.events.filter { if case .node(_, _, .raft(.appended)) = $0.kind { false } else { true } }
         #expect(try truth(of: "entry x = 1 on 2 and entry x != 2 on 2", after: events) == true)

@@ -6,8 +6,8 @@ import Testing
 
 struct TallyTests {
     /// Five nodes, of which n5 lacks the write of x, and then asks for votes.
-    private func refusedCandidate(preVote: Bool = false) throws -> Session {
-        var session = try Session.led()
+    private func refusedCandidate(preVote: Bool = false) throws -> ObservedCluster {
+        var session = try ObservedCluster.led()
         try session.run("option stay-candidate on", "kill 5", "set x 2 via 1", "kill 1", "revive 5")
         try session.run(preVote ? "option prevote on" : "option prevote off", preVote ? "free-timer 5" : "timeout 5")
         return session
@@ -30,7 +30,7 @@ struct TallyTests {
 
     @Test("a longer log that ends in an older term is refused for that reason")
     func longerLog() throws {
-        var session = Session()
+        var session = ObservedCluster()
         try session.run(
             "option prevote off", "option checkquorum off", "hold-timer 1 2 3 4 5", "timeout 1", "isolate 1")
         try session.run("set a 1 via 1 &", "set b 2 via 1 &", "kill 1", "timeout 2", "kill 2", "heal", "revive 1")
@@ -40,7 +40,7 @@ struct TallyTests {
 
     @Test("a pre-vote that fails because the others have a leader says so")
     func hasLeader() throws {
-        var session = Session()
+        var session = ObservedCluster()
         try session.run("hold-timer 1 2 3 4 5", "timeout 1", "cut 1-5", "free-timer 5")
         session.pass(.seconds(1))
         #expect(
@@ -49,7 +49,7 @@ struct TallyTests {
 
     @Test("a node that stores a write late gets a line with its own time")
     func lateCopy() throws {
-        var session = Session()
+        var session = ObservedCluster()
         try session.run("hold-timer 1 2 3 4 5", "timeout 1", "option checkquorum off", "kill 4 5", "latency 3 300ms")
         try session.run("set x 1 via 1 &")
         var seen: Set<String> = []
@@ -75,7 +75,7 @@ struct TallyTests {
 
     @Test("in joint consensus, a side with three of five nodes shows that it lacks the old voters")
     func jointSide() throws {
-        var session = try Session.led(nodes: 3)
+        var session = try ObservedCluster.led(nodes: 3)
         try session.perform("add 4 5")
         func isJoint(_ node: Int) -> Bool { session.state[NodeID(node)]?.members?.isJoint == true }
         for _ in 1...5_000 where !isJoint(1) { session.pass(.milliseconds(1)) }
@@ -90,7 +90,7 @@ struct TallyTests {
     func width() throws {
         let widths = (0...5).map { Tally(Configuration(count: 5), yes: NodeSet((0..<$0).map { NodeID($0 + 1) })).marks }
         #expect(Set(widths.map { $0.map(\.count) }) == [[14, 6]])
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         #expect(session.picture.cards[0].fact?.tally?.marks.last == "●●●┃●●")
         try session.run("remove 2", "kill 4")
         #expect(session.picture.cards[0].fact?.tally?.lines(isNamed: true) == ["n1 n3 n5┃○"])
@@ -98,14 +98,14 @@ struct TallyTests {
 
     @Test("a question hides how many are needed")
     func secret() throws {
-        let picture = try Session.led().picture { $0.keepsSecrets = true }
+        let picture = try ObservedCluster.led().picture { $0.keepsSecrets = true }
         #expect(picture.cards[0].factWords.first == "heard n1 n2 n3 n4 n5")
         #expect(picture.cards[0].factWords.last == "●●●●●")
     }
 
     @Test("the history names every node that has stored an entry, and every node that has caught up")
     func everyNode() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("hold 2>1", "hold 3>1", "hold 4>1", "hold 5>1", "set x 2 via 1")
         #expect(session.history.last == "n2, n3, n4 and n5 stored x←2.")
         try session.run("release", "partition 1,2,3 | 4,5", "set x 3 via 1", "heal", "set x 4 via 1")
@@ -114,10 +114,10 @@ struct TallyTests {
 
     @Test("a run has its span of time")
     func span() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("set x 2", "set x 3", "set x 4", "set x 5")
         session.pass(.seconds(1))
-        let history = ShownHistory(session.narrator.history.lines, later: [], names: NodeNames(), staleReads: [])
+        let history = ShownHistory(session.historyBuilder.history.lines, later: [], names: NodeNames(), staleReads: [])
         let answers = session.events.filter { if case .returned = $0.kind { true } else { false } }
         let (first, last) = (answers[0].at.historyTime, answers[4].at.historyTime)
         #expect(history.lines.last.map(history.text) == "5 writes: ok (\(first) to \(last)).")

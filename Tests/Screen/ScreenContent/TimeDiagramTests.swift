@@ -11,7 +11,7 @@ import Testing
 struct TimeDiagramTests {
     @Test("idle time adds nothing but one mark")
     func idle() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         session.pass(.milliseconds(100))
         let before = session.diagram()
         session.pass(.seconds(5))
@@ -22,7 +22,7 @@ struct TimeDiagramTests {
 
     @Test("a write is one stroke and its answers are another, without the round that brings the commit")
     func write() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         session.pass(.milliseconds(100))
         let diagram = session.diagram()
         let columns = TimeColumns(diagram, isRoomy: false)
@@ -37,7 +37,7 @@ struct TimeDiagramTests {
 
     @Test("a slow follower's request leaves with the others, and arrives after the commit")
     func slowFollower() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("latency 1-5 90ms", "set x 2 via 1")
         session.pass(.milliseconds(300))
         let diagram = session.diagram()
@@ -50,7 +50,7 @@ struct TimeDiagramTests {
 
     @Test("a removal names its first and last entry in each wording")
     func removal() throws {
-        var session = try Session.led(nodes: 3)
+        var session = try ObservedCluster.led(nodes: 3)
         try session.run("isolate 1", "set a 1 via 1 as c2", "set b 1 via 1 as c3", "timeout 2", "heal")
         let mark = try #require(session.diagram().marks.first { $0.words[0].hasPrefix("removes") })
         #expect(mark.words == ["removes entries 3 to 4", "removes 3 to 4"])
@@ -58,7 +58,7 @@ struct TimeDiagramTests {
 
     @Test("only the first of many lost heartbeats is shown, and the heartbeat that deposes a leader is")
     func heartbeats() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("isolate 1", "timeout 2", "heal")
         let arrows = session.diagram().arrows
         #expect(arrows.count { $0.isLost && $0.from == NodeID(1) } == 4)
@@ -69,14 +69,14 @@ struct TimeDiagramTests {
 
     @Test("states that begin at the same instant stay apart")
     func sameInstant() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         for line in ["timeout 2", "kill 2"] { try session.perform(line) }
         #expect(session.diagram().lanes[1].phases.suffix(2).map(\.role) == [.candidate, .down])
     }
 
     @Test("an answer names its entry, and a vote is shown after the same node's pre-vote")
     func answers() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         #expect(session.diagram().arrows.count { $0.words == ["got x←1"] } == 4)
         try session.run("option prevote on", "kill 1", "free-timer 2")
         session.pass(.seconds(1))
@@ -85,7 +85,7 @@ struct TimeDiagramTests {
 
     @Test("a refusal has its reason")
     func refusal() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("cut 1-4", "set x 2 via 1", "timeout 4")
         #expect(
             session.diagram().arrows.contains { $0.to == NodeID(4) && $0.words == ["no: n2's log is newer", "no"] })
@@ -111,7 +111,7 @@ struct TimeDiagramTests {
         "under random faults, each part is that of its event, and the columns keep their order", .long,
         arguments: Effort.sample(of: 1...8))
     func truth(seed: UInt64) throws {
-        var session = Session(nodes: [3, 5, 7][Int(seed % 3)], seed: seed)
+        var session = ObservedCluster(nodes: [3, 5, 7][Int(seed % 3)], seed: seed)
         var earlier: (index: Int, diagram: TimeDiagram, state: ClusterState)?
         for round in 1...150 {
             session.wander()

@@ -1,8 +1,8 @@
 import ClusterControl
 import Effort
-import ScreenContent
 import RaftEvents
 import RaftSimulator
+import ScreenContent
 import ScreenSupport
 import Testing
 
@@ -18,7 +18,7 @@ struct TruthTests {
         ]
         for seed in 1...30 as ClosedRange<UInt64>
         where Effort.rounds(10, thorough: 30).contains(seed) || !wanted.isSubset(of: kinds) {
-            var session = Session(nodes: [3, 5, 5, 4, 7][Int(seed % 5)], seed: seed)
+            var session = ObservedCluster(nodes: [3, 5, 5, 4, 7][Int(seed % 5)], seed: seed)
             for _ in 1...200 {
                 session.wander()
                 guard session.cluster.isSettled else { continue }
@@ -31,7 +31,7 @@ struct TruthTests {
         #expect(wanted.subtracting(kinds).isEmpty)
     }
 
-    private func record(_ wrong: [String], seed: UInt64, _ session: Session) {
+    private func record(_ wrong: [String], seed: UInt64, _ session: ObservedCluster) {
         let commands = session.events.compactMap { if case .command(let done) = $0.kind { done.text } else { nil } }
         Issue.record("seed \(seed) at \(session.cluster.now): \(wrong), after \(commands.suffix(12))")
     }

@@ -1,20 +1,20 @@
 import Canvas
-import Effort
 import Drawing
-import ScreenContent
+import Effort
 import RaftCore
 import RaftSimulator
+import ScreenContent
 import Testing
 
 struct ViewpointTests {
-    private func view(of node: Int, in session: Session) throws -> Viewpoint {
+    private func view(of node: Int, in session: ObservedCluster) throws -> Viewpoint {
         try #require(
             Viewpoint(of: NodeID(node), session.state, session.recent, session.window, now: session.cluster.now))
     }
 
     /// Returns a node's view after another node has had a fault, and after a write.
     private func view(of node: Int, after fault: String) throws -> Viewpoint {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         // Each fault draws other random numbers, so none may matter.
         try session.run("latency 0")
         try session.perform(fault)
@@ -35,7 +35,7 @@ struct ViewpointTests {
 
     @Test("a leader that was replaced behind a wall knows nothing of it")
     func replaced() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("partition 1,2 | 3,4,5", "timeout 3", "set x 2 via 3")
         let view = try view(of: 1, in: session)
         #expect(view.sentence == "n1 believes that it leads term 1." && view.card.missedTerm == nil)
@@ -46,7 +46,7 @@ struct ViewpointTests {
 
     @Test("a paused node hears the messages that have waited only when it resumes")
     func paused() throws {
-        var session = try Session.led()
+        var session = try ObservedCluster.led()
         try session.run("pause 2")
         #expect(try view(of: 2, in: session).peers[0].contact.words.hasPrefix("silent for"))
         try session.perform("resume 2")

@@ -1,6 +1,6 @@
 import Canvas
-import ScreenContent
 import RaftCore
+import ScreenContent
 
 @testable import Drawing
 

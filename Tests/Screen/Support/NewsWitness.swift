@@ -1,9 +1,9 @@
 import RaftEvents
 
-@testable import ScreenContent
 @testable import RaftCore
 @testable import RaftReplica
 @testable import RaftSimulator
+@testable import ScreenContent
 
 /// Remembers the memory of simulated nodes over their latest turns. News is in the past tense, so one of these turns
 /// must bear it out.

@@ -2,9 +2,9 @@ import Explanations
 import RaftEvents
 
 @testable import ClusterTime
-@testable import ScreenContent
 @testable import RaftCore
 @testable import RaftReplica
+@testable import ScreenContent
 
 // The claims of the headline, compared with the nodes' memory.
 extension Truth {

@@ -1,5 +1,5 @@
-@testable import ScreenContent
 @testable import RaftCore
+@testable import ScreenContent
 
 // Tallies, compared with the memory of the node that counts.
 extension Truth {

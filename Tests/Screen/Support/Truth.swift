@@ -4,10 +4,10 @@ import RaftEvents
 import RaftStorage
 
 @testable import ClusterTime
-@testable import ScreenContent
 @testable import RaftCore
 @testable import RaftReplica
 @testable import RaftSimulator
+@testable import ScreenContent
 
 /// The state of the simulated nodes, read from their memory.
 package struct Truth {

@@ -1,8 +1,8 @@
-import Foundation
 import DashboardState
+import Foundation
 import RaftEvents
-import TestSupport
 import Testing
+import TestSupport
 
 @testable import TerminalSession
 

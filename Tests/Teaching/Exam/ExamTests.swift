@@ -1,5 +1,4 @@
 import CommandLineIO
-import TestSupport
 import Effort
 import Essentials
 import OutsideView
@@ -8,6 +7,7 @@ import RaftSimulator
 import Script
 import ScriptPlayer
 import Testing
+import TestSupport
 
 @testable import Exam
 
@@ -55,9 +55,9 @@ struct ExamTests {
         // Like a student's nodes, these are often without a leader for a while.
         let slowNodes = "cluster 5\noption prevote off\noption election-timeout 1s..2s"
         let text = RandomFaults(seed: seed).text.replacing("cluster 5", with: slowNodes)
-        var rehearsal = Rehearsal(try Script(parsing: text, nodes: nil))
-        let outcome = rehearsal.play(on: SimulatedCluster(.init(seed: seed)))
-        #expect(rehearsal.player.report(of: outcome) == ["passed: 2 expectations"])
+        var scriptSimulation = ScriptSimulation(try Script(parsing: text, nodes: nil))
+        let outcome = scriptSimulation.play(on: SimulatedCluster(.init(seed: seed)))
+        #expect(scriptSimulation.player.report(of: outcome) == ["passed: 2 expectations"])
     }
 
     @Test("a script waits longer for slow nodes, and only its waits change")

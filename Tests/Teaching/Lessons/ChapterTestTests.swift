@@ -33,9 +33,9 @@ struct ChapterTestTests {
             #expect(proofs.map { !$0.hasPrefix("expect not ") } == isRight, "\(question.sentence)")
         }
         #expect((5...8).contains(count))
-        var rehearsal = Rehearsal(script)
-        #expect(rehearsal.play(on: try cluster(for: script)) == .passed(expectations: script.expectations.count))
-        #expect(rehearsal.player.checks.compactMap(\.actual) == [])
+        var scriptSimulation = ScriptSimulation(script)
+        #expect(scriptSimulation.play(on: try cluster(for: script)) == .passed(expectations: script.expectations.count))
+        #expect(scriptSimulation.player.checks.compactMap(\.actual) == [])
     }
 
     @Test("each question names a lesson or a story that comes before its test", arguments: Course.tests)

@@ -22,8 +22,8 @@ struct ClaimTests {
         let lines = try #require(Lesson(named: lesson)).text.split(separator: "\n")
         let step = try #require(lines.firstIndex { $0.contains(words) })
         let script = try Script(parsing: lines[...step].joined(separator: "\n") + "\n" + proof, nodes: nil)
-        var rehearsal = Rehearsal(script)
+        var scriptSimulation = ScriptSimulation(script)
         let cluster = SimulatedCluster(.init(nodes: try #require(script.nodes)))
-        #expect(rehearsal.play(on: cluster) == .passed(expectations: script.expectations.count))
+        #expect(scriptSimulation.play(on: cluster) == .passed(expectations: script.expectations.count))
     }
 }

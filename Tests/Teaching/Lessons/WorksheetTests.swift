@@ -1,8 +1,8 @@
 import Canvas
-import TextColumns
 import Effort
 import RaftSimulator
 import Testing
+import TextColumns
 
 @testable import Lessons
 @testable import Script

@@ -1,6 +1,6 @@
 import Canvas
-import TextColumns
 import Testing
+import TextColumns
 
 struct GlyphTests {
     @Test(

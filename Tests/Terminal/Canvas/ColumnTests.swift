@@ -1,6 +1,6 @@
 import Canvas
-import TextColumns
 import Testing
+import TextColumns
 
 struct ColumnTests {
     @Test("padding counts a wide letter twice, and never cuts a text")

@@ -1,8 +1,8 @@
-import TextColumns
 import HTTP
 import NodeForHTTP
 import RaftCore
 import RaftEvents
+import TextColumns
 
 /// A cluster's status as a table with one line for each node.
 package struct StatusTable: Hashable, Sendable {

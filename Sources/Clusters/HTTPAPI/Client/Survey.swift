@@ -10,7 +10,7 @@ package enum Survey {
         /// The node is running.
         case up(NodeStatus)
         /// Its process answered, but the node is down.
-        case stopped(NodeFaults)
+        case stopped(FaultStatus)
         /// There is no valid answer, for this reason.
         case down(String)
 
@@ -18,9 +18,9 @@ package enum Survey {
         package var status: NodeStatus? { if case .up(let status) = self { status } else { nil } }
 
         /// Its standing faults, if it answered.
-        package var faults: NodeFaults? {
+        package var faults: FaultStatus? {
             switch self {
-            case .up(let status): NodeFaults(node: status.node, faults: status.faults, undo: status.undo)
+            case .up(let status): FaultStatus(node: status.node, faults: status.faults, undo: status.undo)
             case .stopped(let faults): faults
             case .down: nil
             }
@@ -52,7 +52,7 @@ package enum Survey {
         let finding: Finding? =
             switch answer.status {
             case 200: answer.json(NodeStatus.self).map { .up($0) }
-            case 503: answer.json(NodeFaults.self).map { .stopped($0) }
+            case 503: answer.json(FaultStatus.self).map { .stopped($0) }
             default: nil
             }
         // The commands are printed on the user's terminal, which control characters could change.

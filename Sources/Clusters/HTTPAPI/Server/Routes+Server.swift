@@ -1,4 +1,3 @@
-import TextColumns
 import HTTP
 import KeyValue
 import NIOCore
@@ -6,6 +5,7 @@ import NIOHTTP1
 import NodeForHTTP
 import RaftCore
 import RaftEvents
+import TextColumns
 
 // Routes of the node itself: status, metrics, events and faults.
 
@@ -40,7 +40,7 @@ extension HTTPHandler {
                 isStarting
                 ? "is still reading its disk: retry later"
                 : "is down: \(faults.isEmpty ? "start it" : "run raft-tui heal")"
-            let body = NodeFaults(
+            let body = FaultStatus(
                 error: "\(node.id) \(reason), or ask another", node: node.id, faults: commands, undo: undo,
                 starting: isStarting ? true : nil, wiped: undo.contains(Command.undo.description))
             return Response(json: body, hasLines: true, status: .serviceUnavailable, headers: ["Retry-After": "1"])

@@ -20,7 +20,7 @@ struct AnswerSigns: Sendable {
 
 extension AnswerSigns.Sign {
     /// `nil` if several fields can say yes.
-    init?(of shape: MessageShape, _ form: MessageForm) {
+    init?(of shape: MessageShape, _ form: MessageSchema) {
         let flags = shape.fields.filter { $0.value.bool != nil }
         if flags.count == 1 {
             self.init(type: shape.name, flag: flags[0].name, value: flags[0].value == .bool(true))
@@ -32,7 +32,7 @@ extension AnswerSigns.Sign {
     }
 
     /// Whether a field of an answer only says who sends it, in which term, or how far its log goes.
-    private static func isPlain(_ field: JSONValue.Field, in form: MessageForm) -> Bool {
+    private static func isPlain(_ field: JSONValue.Field, in form: MessageSchema) -> Bool {
         // The fields inside of it are judged one by one.
         if case .object = field.value, !field.name.contains(".") { return true }
         let name = field.name.lowercased()

@@ -41,7 +41,7 @@ extension Dialect {
         return Set(kinds + fields)
     }
 
-    private func meaning(of field: String, in form: MessageForm) -> String {
+    private func meaning(of field: String, in form: MessageSchema) -> String {
         let sign = signs.yes.first { $0.type == form.key.name && $0.flag == field }
         return (form[field] ?? sign.map { $0.value ? .answer : .refusal })?.rawValue ?? "none"
     }
@@ -51,7 +51,7 @@ extension Dialect {
     }
 }
 
-extension MessageForm.Key {
+extension MessageSchema.Key {
     /// Votes come first, and each answer follows its request.
     fileprivate var order: (Int, Int, String) {
         (RequestKind.allCases.firstIndex(of: kind) ?? 0, isAnswer ? 1 : 0, name)

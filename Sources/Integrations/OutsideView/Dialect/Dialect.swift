@@ -5,7 +5,7 @@ import RaftCore
 /// ``DialectLearner`` infers it. Decoding doesn't change it, so equal messages always have the same meaning.
 package struct Dialect: Sendable {
     /// The fields of each type of messages.
-    var forms: [MessageForm.Key: MessageForm] = [:]
+    var forms: [MessageSchema.Key: MessageSchema] = [:]
     /// The fields of the types that nothing shows to be Raft's.
     var unknownTypes: [String: [String]] = [:]
     package internal(set) var numbering = Numbering()
@@ -27,7 +27,7 @@ package struct Dialect: Sendable {
     ) -> Reading {
         let shape = MessageShape(body, named: name, from: sender)
         guard let kind = kind(of: shape) else { return .unknown }
-        guard let form = forms[MessageForm.Key(name: name, kind: kind, isAnswer: false)] else { return .unknown }
+        guard let form = forms[MessageSchema.Key(name: name, kind: kind, isAnswer: false)] else { return .unknown }
         do {
             return try .message(numbering.message(of: RawRequest(shape, form, describing: describe)))
         } catch { return .unclear(error.reason) }
@@ -51,7 +51,7 @@ package struct Dialect: Sendable {
 
     /// Decodes an answer. Its ``ReadMessage/answer`` is `nil` if it isn't clear whether it says yes.
     package func answer(_ body: JSONValue, named name: String, to kind: RequestKind) -> Reading {
-        guard let form = forms[MessageForm.Key(name: name, kind: kind, isAnswer: true)] else { return .unknown }
+        guard let form = forms[MessageSchema.Key(name: name, kind: kind, isAnswer: true)] else { return .unknown }
         let shape = MessageShape(body, named: name)
         let values = Values(shape, form)
         guard values.areClear else {

@@ -3,8 +3,8 @@ package struct DialectCorrections: Sendable {
     /// The kind of each type of requests; `nil` for a type that isn't Raft's.
     private(set) var kinds: [String: RequestKind?] = [:]
     /// The meanings of fields, by type and field; `nil` for a field without one.
-    private(set) var meanings: [String: [String: MessageForm.Meaning?]] = [:]
-    private(set) var origins: [MessageForm.Meaning: Int] = [:]
+    private(set) var meanings: [String: [String: MessageSchema.Meaning?]] = [:]
+    private(set) var origins: [MessageSchema.Meaning: Int] = [:]
     private(set) var commitExcess: Int?
     private(set) var yes: Set<AnswerSigns.Sign> = []
 
@@ -14,7 +14,7 @@ package struct DialectCorrections: Sendable {
     }
 
     /// The fields that have a value of their own for an empty log.
-    static let counted: [MessageForm.Meaning] = [.lastIndex, .previousIndex, .commit]
+    static let counted: [MessageSchema.Meaning] = [.lastIndex, .previousIndex, .commit]
     private static let numbers = -1...1_000
 
     package init() {}
@@ -34,7 +34,7 @@ package struct DialectCorrections: Sendable {
         case (nil, _): break
         case ("type", 3): kinds[words[1]] = .some(try choice(words[2], among: RequestKind.allCases, or: "other"))
         case ("field", 4):
-            let meaning = try choice(words[3], among: MessageForm.Meaning.allCases, or: "none")
+            let meaning = try choice(words[3], among: MessageSchema.Meaning.allCases, or: "none")
             meanings[words[1], default: [:]][words[2]] = .some(meaning)
         case ("empty", 3):
             guard let meaning = try choice(words[1], among: DialectCorrections.counted, or: nil) else { return }

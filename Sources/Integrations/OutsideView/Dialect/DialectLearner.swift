@@ -91,11 +91,11 @@ package struct DialectLearner: Sendable {
         accepted = []
     }
 
-    private mutating func learn(_ shape: MessageShape, _ kind: RequestKind, isAnswer: Bool) -> MessageForm? {
-        let key = MessageForm.Key(name: shape.name, kind: kind, isAnswer: isAnswer)
+    private mutating func learn(_ shape: MessageShape, _ kind: RequestKind, isAnswer: Bool) -> MessageSchema? {
+        let key = MessageSchema.Key(name: shape.name, kind: kind, isAnswer: isAnswer)
         if dialect.forms[key] == nil {
             guard dialect.forms.count < DialectLearner.formsMax else { return nil }
-            dialect.forms[key] = MessageForm(key, dialect.corrections)
+            dialect.forms[key] = MessageSchema(key, dialect.corrections)
         }
         if dialect.forms[key]?.learn(shape.allFields) == true { revision += 1 }
         return dialect.forms[key]

@@ -120,7 +120,7 @@ package struct MessageShape {
     }
 
     /// Returns true if all numbers outside the entries have a meaning. Then a missing one was left out because it is 0.
-    func areAllNumbersKnown(in form: MessageForm) -> Bool {
+    func areAllNumbersKnown(in form: MessageSchema) -> Bool {
         let isDeeper = deepFields.contains { field in
             guard case .object = field.value else { return false }
             return !form.isInEntries(field.name)
@@ -133,7 +133,7 @@ package struct MessageShape {
     }
 
     /// Returns why a request may be of another kind than it seems to be.
-    func doubt(about form: MessageForm) -> String? {
+    func doubt(about form: MessageSchema) -> String? {
         let numbers = fields.filter { $0.value.int != nil }
         let answers = fields.filter { $0.value.bool != nil }.have("grant", "succe")
         switch form.key.kind {

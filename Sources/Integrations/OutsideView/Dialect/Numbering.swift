@@ -4,7 +4,7 @@ import RaftCore
 /// each field may count differently.
 package struct Numbering: Equatable, Sendable {
     /// The value of a field while the log is empty, by the field's meaning. The default is 0.
-    var origins: [MessageForm.Meaning: Int] = [:]
+    var origins: [MessageSchema.Meaning: Int] = [:]
     /// The amount by which commit indices exceed the entries, because they count one that is never sent.
     var commitExcess = 0
     /// The contradiction between messages because of which no index has a meaning; `nil` if there is none.
@@ -14,7 +14,7 @@ package struct Numbering: Equatable, Sendable {
     /// the program's own indices.
     var base: LogIndex { LogIndex(UInt64(max(0, origins[.previousIndex] ?? 0))) }
 
-    func index(_ number: Int, _ meaning: MessageForm.Meaning) -> LogIndex {
+    func index(_ number: Int, _ meaning: MessageSchema.Meaning) -> LogIndex {
         LogIndex(UInt64(max(0, number - (origins[meaning] ?? 0) + Int(base.rawValue))))
     }
 
@@ -37,7 +37,7 @@ package struct Numbering: Equatable, Sendable {
         return message
     }
 
-    private func position(_ position: RawRequest.Position, _ meaning: MessageForm.Meaning) -> LogPosition {
+    private func position(_ position: RawRequest.Position, _ meaning: MessageSchema.Meaning) -> LogPosition {
         LogPosition(term: Term(clamping: position.term ?? 0), index: index(position.index, meaning))
     }
 

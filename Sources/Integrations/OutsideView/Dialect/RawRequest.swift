@@ -29,7 +29,7 @@ struct RawRequest {
     private(set) var hasPlaceholders = false
     private(set) var commit: Int?
 
-    init(_ shape: MessageShape, _ form: MessageForm, describing describe: (JSONValue) -> String?) throws(Unclear) {
+    init(_ shape: MessageShape, _ form: MessageSchema, describing describe: (JSONValue) -> String?) throws(Unclear) {
         let values = Values(shape, form)
         guard let term = values[.term] else { throw Unclear("has no term") }
         if !form.isKindGiven, let reason = shape.doubt(about: form) { throw Unclear(reason) }

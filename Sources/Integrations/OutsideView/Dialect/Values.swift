@@ -1,6 +1,6 @@
 /// The values of a message's fields, by their meaning.
 struct Values {
-    private var numbers: [MessageForm.Meaning: Int] = [:]
+    private var numbers: [MessageSchema.Meaning: Int] = [:]
     private(set) var entries: JSONValue?
     private var yes: Bool?
     private var refusal: Bool?
@@ -13,7 +13,7 @@ struct Values {
 
     static let numberMax = 1 << 40
 
-    init(_ shape: MessageShape, _ form: MessageForm) {
+    init(_ shape: MessageShape, _ form: MessageSchema) {
         // Some programs leave out what is false.
         omittedAnswer = form.has(.answer) ? false : form.has(.refusal) ? true : nil
         for field in shape.allFields {
@@ -43,7 +43,7 @@ struct Values {
         return truth
     }
 
-    subscript(meaning: MessageForm.Meaning) -> Int? { numbers[meaning] }
+    subscript(meaning: MessageSchema.Meaning) -> Int? { numbers[meaning] }
 
     /// Whether an answer says yes.
     var answer: Bool? { yes ?? refusal.map { !$0 } ?? omittedAnswer }

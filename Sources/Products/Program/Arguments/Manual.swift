@@ -1,10 +1,10 @@
 import ArgumentParser
 import Canvas
-import TextColumns
 import Dashboard
 import Essentials
 import Platform
 import Script
+import TextColumns
 
 /// The manual page, made from the subcommands' descriptions and from the dashboard's help.
 enum Manual {

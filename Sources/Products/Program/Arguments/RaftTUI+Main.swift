@@ -1,7 +1,7 @@
 import ArgumentParser
 import Basics
-import Platform
 import CommandLineIO
+import Platform
 
 extension ParsableArguments {
     /// Checks the value of an option, such as `--nodes`.

@@ -1,13 +1,13 @@
 import ArgumentParser
 import Canvas
-import TextColumns
 import ClusterControl
+import CommandLineIO
 import Dashboard
 import Platform
 import RaftEvents
 import Script
 import TerminalSession
-import CommandLineIO
+import TextColumns
 
 /// `raft-tui help`: the help of a subcommand, or of a key, command or condition of the dashboard.
 struct ShowHelp: ParsableCommand {
@@ -56,7 +56,7 @@ struct ShowHelp: ParsableCommand {
 
     /// The help for the topic called `name`, or for the commands and conditions of that name.
     private static func groups(for name: String) -> [HelpGroup] {
-        let isASCII = isatty(STDOUT_FILENO) == 1 && Lettering.prepare().reason != nil
+        let isASCII = isatty(STDOUT_FILENO) == 1 && CharacterSupport.prepare().reason != nil
         if let topic = (isASCII ? Help.topicsInASCII : Help.topics).first(where: { $0.name == name }) {
             return topic.groups
         }

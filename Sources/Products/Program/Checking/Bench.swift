@@ -1,14 +1,14 @@
 import ArgumentParser
 import Basics
-import CSupport
 import ClusterControl
+import CommandLineIO
+import CSupport
 import LiveCluster
 import LoadMeter
 import Platform
 import RaftCore
 import RaftEvents
 import Script
-import CommandLineIO
 
 /// `raft-tui bench`: measures how fast a real cluster writes.
 struct Bench: ParsableCommand {

@@ -1,7 +1,7 @@
 import ArgumentParser
+import CommandLineIO
 import RaftAudit
 import RaftEvents
-import CommandLineIO
 import TraceFiles
 
 /// `raft-tui check`: audits a trace.

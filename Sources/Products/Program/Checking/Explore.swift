@@ -1,12 +1,12 @@
 import ArgumentParser
 import Basics
+import CommandLineIO
 import Explanations
 import Platform
 import RaftAudit
 import RaftCore
 import RaftEvents
 import RaftSimulator
-import CommandLineIO
 
 /// `raft-tui explore`: tests the node by going through every state of a small cluster.
 struct Explore: ParsableCommand {
@@ -82,7 +82,7 @@ struct Explore: ParsableCommand {
     func run() throws {
         IgnoredOptions("--changes", "--back-by-one", if: nodes == 1, because: "there is only one node").report()
         var exploration = Exploration(bounds: bounds, without: without)
-        var progress = Progress()
+        var progress = ExplorationProgress()
         while exploration.states < statesMax {
             switch exploration.advance() {
             case .safe: return Console.print(progress.end(exploration, "all safe"))
@@ -135,7 +135,7 @@ extension Counterexample {
 }
 
 /// The progress of an exploration, on standard error if that is a terminal, and its result.
-private struct Progress {
+private struct ExplorationProgress {
     private var line = ProgressLine()
 
     mutating func show(_ exploration: Exploration) {

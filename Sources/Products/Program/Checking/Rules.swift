@@ -1,5 +1,5 @@
-import CommandLineIO
 import ArgumentParser
+import CommandLineIO
 import Explanations
 import RaftCore
 

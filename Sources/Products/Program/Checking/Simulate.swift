@@ -1,11 +1,11 @@
 import ArgumentParser
 import Basics
+import CommandLineIO
 import Platform
 import RaftCore
 import RaftEvents
 import RaftSimulator
 import Script
-import CommandLineIO
 import Synchronization
 import TraceFiles
 
@@ -52,7 +52,8 @@ struct Simulate: ParsableCommand {
 
     func run() throws {
         let range = seeds?.range ?? (seed ?? 1)...(seed ?? 100)
-        let progress = Mutex(Progress(total: Int(min(range.upperBound - range.lowerBound, UInt64(Int.max) - 1)) + 1))
+        let progress = Mutex(
+            SimulationProgress(total: Int(min(range.upperBound - range.lowerBound, UInt64(Int.max) - 1)) + 1))
         if let trace {
             let outcome = try write(range.lowerBound, to: trace)
             _ = progress.withLock { report(outcome, of: range.lowerBound, in: &$0) }
@@ -83,7 +84,7 @@ struct Simulate: ParsableCommand {
     }
 
     /// Prints a failure. Returns whether to go on with the next seed.
-    private func report(_ outcome: Outcome, of seed: UInt64, in progress: inout Progress) -> Bool {
+    private func report(_ outcome: Outcome, of seed: UInt64, in progress: inout SimulationProgress) -> Bool {
         progress.add(outcome)
         guard outcome.verdict != .passed else { return true }
         progress.clear()
@@ -121,7 +122,7 @@ struct Simulate: ParsableCommand {
 }
 
 /// The progress over all seeds, on standard error if that is a terminal, and the final result.
-private struct Progress {
+private struct SimulationProgress {
     private let total: Int
     private var line = ProgressLine()
     private var done = 0

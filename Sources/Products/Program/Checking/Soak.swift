@@ -1,11 +1,11 @@
 import ArgumentParser
 import ClusterControl
+import CommandLineIO
 import LiveCluster
 import LoadMeter
 import Platform
 import RaftCore
 import Scratch
-import CommandLineIO
 import TraceFiles
 
 /// `raft-tui soak`: runs real nodes and clients under random faults, and checks Raft's properties.

@@ -14,14 +14,15 @@ enum Engine: Hashable, Sendable, CustomStringConvertible {
     /// The user's own program.
     case program(ProgramCommand)
 
-    var description: String { guest?.name ?? "raft-tui" }
+    var description: String { outsideRaft?.name ?? "raft-tui" }
 
     /// The engine's name and lessons, for a session; `nil` for this program's own Raft.
-    var guest: Guest? {
+    var outsideRaft: OutsideRaft? {
         switch self {
         case .raft: nil
-        case .etcd: Guest(name: "etcd", argument: "etcd", lessons: Lesson.onEtcd)
-        case .program(let command): Guest(name: command.text, argument: command.quoted, lessons: Lesson.onPrograms)
+        case .etcd: OutsideRaft(name: "etcd", argument: "etcd", lessons: Lesson.onEtcd)
+        case .program(let command):
+            OutsideRaft(name: command.text, argument: command.quoted, lessons: Lesson.onPrograms)
         }
     }
 }

@@ -1,11 +1,12 @@
 import ArgumentParser
 import Basics
-import CSupport
 import ClusterControl
+import CommandLineIO
+import CSupport
+import DashboardState
 import EffectRunner
 import EtcdCluster
 import LiveCluster
-import DashboardState
 import ProgramCluster
 import RaftCore
 import RaftEvents
@@ -14,7 +15,6 @@ import RealNode
 import Script
 import ScriptPlayer
 import TerminalSession
-import CommandLineIO
 
 /// `raft-tui` without a subcommand: opens the dashboard on new nodes.
 struct Open: DashboardCommand {
@@ -69,7 +69,7 @@ struct DashboardOptions: ParsableArguments {
     /// - Parameter isPlan: Whether the lecture ends with the last part. Otherwise, the next lesson follows.
     /// - Parameter item: The name of an exercise, a story or a task to begin with.
     func open(
-        _ lecture: [Session.Part], from step: Int = 1, isPlan: Bool = false, encores: [String] = [],
+        _ lecture: [TerminalSession.Part], from step: Int = 1, isPlan: Bool = false, encores: [String] = [],
         item: String? = nil, listsCourse: Bool = false
     ) throws {
         _ = allocator_keep_little()
@@ -81,7 +81,7 @@ struct DashboardOptions: ParsableArguments {
             }
         var options = screen.session(on: source, trace: trace)
         (options.lecture, options.firstStep) = (lecture, step)
-        options.guest = on.guest
+        options.outsideRaft = on.outsideRaft
         options.realNodes = { $0 as? LiveCluster }
         options.firstItem = item
         options.listsCourse = listsCourse && launch?.resumed == nil
@@ -90,7 +90,7 @@ struct DashboardOptions: ParsableArguments {
         options.boardSetup = boardSetup
         if on == .raft {
             let rate = clusterOptions.speed?.rate
-            options.speed = ClockSpeed(rate: rate ?? Performance.defaultPace, isAutomatic: hasAutomaticPace)
+            options.speed = ClockSpeed(rate: rate ?? PlayerPacing.defaultPace, isAutomatic: hasAutomaticPace)
             options.electsInRealTime = rate == nil
         }
         options.http = http.map { HTTPServers.Options(firstPort: $0, isShared: share) }
@@ -102,7 +102,7 @@ struct DashboardOptions: ParsableArguments {
         for one in ignored where screen.plain { one.report() }
         if !screen.plain { options.remark = ignored.compactMap(\.sentence).first }
         if let run = launch?.resumed { options.adopt(run) }
-        try Session.run(options)
+        try TerminalSession.run(options)
     }
 
     private func ignoredOptions(first script: Script?, item: String?) -> [IgnoredOptions] {
@@ -121,7 +121,7 @@ struct DashboardOptions: ParsableArguments {
         ]
     }
 
-    var boardSetup: [Command] { Stage.boardSetup(setsLatency: clusterOptions.latency == nil) }
+    var boardSetup: [Command] { ClusterManager.boardSetup(setsLatency: clusterOptions.latency == nil) }
 
     /// False with `--http`, because its clients wait in real time.
     private var hasAutomaticPace: Bool { clusterOptions.speed?.rate == nil && http == nil }

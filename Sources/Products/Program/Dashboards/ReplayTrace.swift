@@ -1,11 +1,11 @@
 import ArgumentParser
 import ClusterControl
+import CommandLineIO
 import Dashboard
-import GoLab
 import DashboardState
+import GoLab
 import RaftEvents
 import TerminalSession
-import CommandLineIO
 import TraceFiles
 
 /// `raft-tui replay`: opens a trace in the dashboard.
@@ -58,6 +58,6 @@ struct ReplayTrace: ParsableCommand {
         options.replay = (replay, end)
         options.speed = ClockSpeed(rate: rate, isAutomatic: speed?.rate == nil)
         options.warning = trace.cut
-        try Session.run(options)
+        try TerminalSession.run(options)
     }
 }

@@ -1,9 +1,9 @@
 import ArgumentParser
 import Canvas
+import CommandLineIO
 import DashboardState
 import ProgramCluster
 import TerminalSession
-import CommandLineIO
 import TraceFiles
 
 /// The options of all commands that open the dashboard.
@@ -32,9 +32,9 @@ struct ScreenOptions: ParsableArguments {
     }
 
     /// Returns the options of a session with this screen.
-    func session(on source: @escaping ClusterSource, trace: TraceOption? = nil) -> Session.Options {
+    func session(on source: @escaping ClusterSource, trace: TraceOption? = nil) -> TerminalSession.Options {
         IgnoredOptions("--ascii", "--details", "--theme", if: plain, because: "--plain has no screen").report()
-        var options = Session.Options(open: source, openPhones: ProgramCluster.open)
+        var options = TerminalSession.Options(open: source, openPhones: ProgramCluster.open)
         options.isPlain = plain
         (options.isStrict, options.countsProblems) = (strict, strict)
         options.isASCII = ascii

@@ -1,6 +1,6 @@
 import ArgumentParser
-import TerminalSession
 import CommandLineIO
+import TerminalSession
 import WatchedCluster
 
 /// `raft-tui watch`: opens the dashboard on nodes that run as processes.
@@ -41,6 +41,6 @@ struct Watch: ParsableCommand {
         }
         var options = screen.session(on: source, trace: trace)
         options.countsProblems = true
-        try Session.run(options)
+        try TerminalSession.run(options)
     }
 }

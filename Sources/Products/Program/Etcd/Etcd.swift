@@ -1,7 +1,7 @@
 import ArgumentParser
+import CommandLineIO
 import EtcdCluster
 import TerminalSession
-import CommandLineIO
 
 /// `raft-tui etcd`: the dashboard on real etcd.
 struct Etcd: ParsableCommand {
@@ -32,10 +32,10 @@ struct Etcd: ParsableCommand {
         let running = try remote.options()
         let source = try running.map(RunningEtcd.source) ?? EtcdCluster.source(cluster.options(flags))
         var options = screen.session(on: source, trace: trace)
-        options.guest = Engine.etcd.guest
+        options.outsideRaft = Engine.etcd.outsideRaft
         // Commands for a cluster that runs already may contain secrets.
         options.savesHistory = running == nil
-        try Session.run(options)
+        try TerminalSession.run(options)
     }
 }
 

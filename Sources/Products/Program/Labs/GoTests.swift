@@ -1,12 +1,12 @@
-import CommandLineIO
 import ArgumentParser
 import Canvas
-import TextColumns
+import CommandLineIO
 import Essentials
 import GoLab
 import OutsideView
 import Platform
 import Scratch
+import TextColumns
 
 /// `raft-tui go test`: runs the tests of a lab in Go, and audits the messages between its nodes.
 struct GoTests: ParsableCommand {
@@ -36,7 +36,7 @@ struct GoTests: ParsableCommand {
         if options.contains("-c") { throw ValidationError("go test -c runs no test: leave out raft-tui.") }
         // With packages, go test reports their failures together.
         let isLate = !LabPackage.packages(in: options).isEmpty
-        try LabTests(package: LabPackage(of: options), isLate: isLate, dialect: dialect).run("go", arguments)
+        try LabTestRun(package: LabPackage(of: options), isLate: isLate, dialect: dialect).run("go", arguments)
     }
 }
 
@@ -57,12 +57,12 @@ struct MakeTests: ParsableCommand {
 
     func run() throws {
         if arguments.first.map({ ["-h", "--help"].contains($0) }) ?? true { throw CleanExit.helpRequest(self) }
-        try LabTests(package: LabPackage(ofMake: arguments), isLate: false, dialect: dialect).run("make", arguments)
+        try LabTestRun(package: LabPackage(ofMake: arguments), isLate: false, dialect: dialect).run("make", arguments)
     }
 }
 
 /// A run of a lab's tests, and what is said about it afterwards.
-private struct LabTests {
+private struct LabTestRun {
     let package: LabPackage
     let isLate: Bool
     let dialect: DialectOptions

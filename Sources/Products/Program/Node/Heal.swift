@@ -1,5 +1,5 @@
-import CommandLineIO
 import ArgumentParser
+import CommandLineIO
 import HTTPAPI
 
 /// `raft-tui heal`: undoes the faults of nodes that run as processes of their own.

@@ -1,5 +1,6 @@
 import ArgumentParser
 import ClusterControl
+import CommandLineIO
 import HTTP
 import Platform
 import RaftCore
@@ -7,11 +8,10 @@ import RaftEvents
 import RaftStorage
 import RaftTransport
 import Script
-import TerminalSession
-import CommandLineIO
 import StandaloneNode
 import Synchronization
 import Terminal
+import TerminalSession
 
 /// `raft-tui node`: one node in its own process, with its HTTP server.
 struct NodeProcess: ParsableCommand {

@@ -1,11 +1,11 @@
 import ArgumentParser
+import CommandLineIO
 import Essentials
 import Exam
 import OutsideView
 import Platform
 import ProgramCluster
 import Script
-import CommandLineIO
 
 /// `raft-tui exam`: provokes the mistakes that students make most in their own Raft.
 struct Examine: ParsableCommand {

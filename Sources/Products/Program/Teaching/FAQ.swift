@@ -1,8 +1,8 @@
 import ArgumentParser
+import CommandLineIO
 import Essentials
 import Lessons
 import TerminalSession
-import CommandLineIO
 
 /// `raft-tui faq`: lists the frequent questions, or presents the answer to one.
 struct FAQ: DashboardCommand {
@@ -27,7 +27,7 @@ struct FAQ: DashboardCommand {
             guard let answer = FrequentQuestion.all.first(where: { $0.number == number })?.answer else {
                 throw Failure("there is no question \(number): raft-tui faq lists them")
             }
-            let script = try Lesson.read(answer.name, on: dashboard.on.guest)
+            let script = try Lesson.read(answer.name, on: dashboard.on.outsideRaft)
             return try dashboard.open([(answer.name, script)], from: answer.firstStep)
         }
         IgnoredOptions(allBut: "--plain", because: "only a question's number opens the dashboard").report()

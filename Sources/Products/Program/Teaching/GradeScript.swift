@@ -1,9 +1,9 @@
 import ArgumentParser
+import CommandLineIO
 import Essentials
 import Grading
 import Homework
 import Script
-import CommandLineIO
 
 /// `raft-tui grade`: checks the script of a student, or those of a class, with a task.
 struct GradeScript: ParsableCommand {

@@ -1,6 +1,6 @@
 import ArgumentParser
-import Lessons
 import CommandLineIO
+import Lessons
 
 /// `raft-tui lessons`: lists the lessons.
 struct ListLessons: ParsableCommand {

@@ -1,11 +1,11 @@
 import ArgumentParser
 import Basics
+import CommandLineIO
 import Essentials
 import Homework
 import Lessons
 import PageLinks
 import Script
-import CommandLineIO
 
 /// `raft-tui link`: prints a link to the browser's dashboard.
 struct MakeLink: ParsableCommand {

@@ -1,10 +1,10 @@
 import ArgumentParser
+import CommandLineIO
 import Lessons
 import LiveCluster
 import PageLinks
 import RaftSimulator
 import Script
-import CommandLineIO
 
 /// The options that print a lesson's worksheet or answers instead of presenting the lesson.
 struct Paper: ParsableArguments {

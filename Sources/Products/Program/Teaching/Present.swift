@@ -1,9 +1,9 @@
 import ArgumentParser
+import CommandLineIO
 import Lessons
 import LiveCluster
 import Script
 import TerminalSession
-import CommandLineIO
 
 /// `raft-tui lecture`: presents lessons one after the other.
 struct PresentLecture: DashboardCommand {
@@ -27,7 +27,7 @@ struct PresentLecture: DashboardCommand {
     var lessonNames: [String] { parts }
 
     func run() throws {
-        let defaultParts = dashboard.on.guest?.lessons.map(\.name) ?? Lesson.plan
+        let defaultParts = dashboard.on.outsideRaft?.lessons.map(\.name) ?? Lesson.plan
         let chosen = try dashboard.read(parts.isEmpty ? defaultParts : parts, with: part)
         let encores = parts.isEmpty && dashboard.on == .raft ? Lesson.encores : []
         if notes {
@@ -38,13 +38,13 @@ struct PresentLecture: DashboardCommand {
     }
 
     /// Returns the lesson called `name`, or the script in the file `name`.
-    private func part(_ name: String) throws -> Session.Part {
+    private func part(_ name: String) throws -> TerminalSession.Part {
         let isFile = Lesson(named: name) == nil && (name.contains("/") || name.contains("."))
         return (
             name,
             isFile
                 ? try .read(Files.expanded(name), nodes: LiveCluster.defaultSize)
-                : try Lesson.read(name, on: dashboard.on.guest)
+                : try Lesson.read(name, on: dashboard.on.outsideRaft)
         )
     }
 }
@@ -90,8 +90,8 @@ struct PresentLesson: DashboardCommand {
         let name = lessonNames.joined(separator: " ")
         if let item = Course.item(named: name), item.kind != .lesson { return try open(item) }
         guard Lesson(named: name) != nil else { throw Failure(Course.unknown(name)) }
-        if printsScript { return try Console.print(page: Lesson.find(name, on: dashboard.on.guest).text) }
-        let script = try Lesson.read(name, on: dashboard.on.guest)
+        if printsScript { return try Console.print(page: Lesson.find(name, on: dashboard.on.outsideRaft).text) }
+        let script = try Lesson.read(name, on: dashboard.on.outsideRaft)
         if try paper.print(script, lesson: name) { return }
         let isAlone = dashboard.on == .raft && !dashboard.audience && !dashboard.phones
         let shown = isAlone ? try Lesson(named: name)?.scriptForStudent() : nil
@@ -136,7 +136,9 @@ extension DashboardOptions {
     fileprivate var isResumed: Bool { launch?.resumed != nil }
 
     /// Reads lessons or scripts. A resumed run does without the files that are gone, unless it has nothing else.
-    fileprivate func read(_ names: [String], with part: (String) throws -> Session.Part) throws -> [Session.Part] {
+    fileprivate func read(_ names: [String], with part: (String) throws -> TerminalSession.Part) throws
+        -> [TerminalSession.Part]
+    {
         try names.compactMap { launch?.resumed?.needs(script: $0) == false ? try? part($0) : try part($0) }
     }
 }

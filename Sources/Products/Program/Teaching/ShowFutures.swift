@@ -1,11 +1,11 @@
 import ArgumentParser
+import CommandLineIO
 import Essentials
 import Futures
 import Platform
 import RaftCore
 import Script
 import TerminalSession
-import CommandLineIO
 
 /// `raft-tui futures`: opens nodes with typed logs, or prints the answers about them.
 struct ShowFutures: DashboardCommand {

@@ -1,9 +1,9 @@
 import ArgumentParser
+import CommandLineIO
 import Grading
 import Homework
 import PageLinks
 import Script
-import CommandLineIO
 
 /// `raft-tui tasks`: lists the tasks for students, or prints one.
 struct Tasks: ParsableCommand {

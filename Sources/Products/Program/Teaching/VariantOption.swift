@@ -1,8 +1,8 @@
 import ArgumentParser
+import CommandLineIO
 import Grading
 import Homework
 import Script
-import CommandLineIO
 
 /// The option that chooses a task's variant.
 struct VariantOption: ParsableArguments {

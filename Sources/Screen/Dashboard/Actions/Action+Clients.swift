@@ -1,10 +1,10 @@
 import ClusterControl
-import KeyValue
 import DashboardState
 import Drawing
-import ScreenContent
+import KeyValue
 import RaftCore
 import RaftEvents
+import ScreenContent
 
 // Traffic, chaos, and the pane that shows what they cost the clients.
 

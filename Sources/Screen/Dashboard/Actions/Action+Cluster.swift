@@ -1,13 +1,13 @@
 import Canvas
-import TextColumns
 import ClusterControl
-import KeyValue
 import DashboardState
 import Drawing
-import ScreenContent
+import KeyValue
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Script
+import TextColumns
 
 // The actions on nodes, links and the store.
 
@@ -16,7 +16,7 @@ extension Action {
 
     /// At a test's answer, a digit is a late attempt to change that answer.
     private static let selections: [Action] = digits(.select, does: "Select a node.", while: { !$0.isAsking }) {
-        if $0.run.presentation?.isAtTestQuestion != true { $0.select(NodeID($1)) }
+        if $0.run.activeLesson?.isAtTestQuestion != true { $0.select(NodeID($1)) }
     }
 
     private static let faults: [Action] = [
@@ -255,8 +255,8 @@ extension Moment {
     /// A lesson revives the nodes that it has killed, and in a task, the label of `x` covers the selected node.
     fileprivate func offersRevival(of node: NodeID) -> Bool {
         if activity.isTask { return isLive && node != selected }
-        guard let presentation else { return hasKeySlots }
-        return presentation.interference > .none && !isPast
+        guard let activeLesson else { return hasKeySlots }
+        return activeLesson.interference > .none && !isPast
     }
 
     /// `kill n2` or `revive n2`.

@@ -1,6 +1,6 @@
 import ClusterControl
-import Lessons
 import DashboardState
+import Lessons
 import RaftEvents
 import Script
 
@@ -49,15 +49,15 @@ extension Action {
         .button(.task) { Button($0.activity.task?.canHurry == true ? "skip ahead" : "next", isPrimary: true) }
         .label(.bar) {
             if let task = $0.activity.task { return task.canHurry ? "hurry" : task.isOver ? "next" : nil }
-            guard let presentation = $0.presentation else {
+            guard let activeLesson = $0.activeLesson else {
                 return $0.activity.isTrace && !$0.isPast ? "1,000 events on" : nil
             }
             if $0.wouldSkipQuestion { return "skip" }
-            if $0.isAsking, presentation.guess != nil, $0.chosenCommand == nil { return "show the answer" }
-            return presentation.typed != nil ? nil : presentation.isWorking ? "hurry" : "next"
+            if $0.isAsking, activeLesson.guess != nil, $0.chosenCommand == nil { return "show the answer" }
+            return activeLesson.typed != nil ? nil : activeLesson.isWorking ? "hurry" : "next"
         }
-        .label(.statusLine) { $0.isFrozen && $0.presentation?.isPresenting == true ? "next" : nil }
-        .label(.help) { $0.presentation?.isWorking == true ? "Hurry to the end of this step" : "Go to the next step" }
+        .label(.statusLine) { $0.isFrozen && $0.activeLesson?.isPresenting == true ? "next" : nil }
+        .label(.help) { $0.activeLesson?.isWorking == true ? "Hurry to the end of this step" : "Go to the next step" }
         .button(.lesson) { $0.wayOn == .step ? Button($0.effectOfNext, name: "Page Down", isPrimary: true) : nil },
         Action(.makeMove, while: { $0.move != nil }) { $0.turnForward() }
             .button(.bar) { moment in
@@ -78,7 +78,7 @@ extension Action {
         .label(.help) { $0.activity.task?.solutionLabel.map { _ in "Give up, and watch a solution" } },
         Action(.offerLessons) { $0.overlays.show(LessonList(at: $0.moment, isOffered: true)) },
         Action(.answer) { _ in }.button(.bar) { moment in
-            guard case .question(let question, isAnswered: false)? = moment.presentation?.slide,
+            guard case .question(let question, isAnswered: false)? = moment.activeLesson?.slide,
                 question.isPrediction || !question.commands.isEmpty, moment.plan.chosen.isEmpty
             else { return nil }
             return Button("answer", name: "1-\(question.choices.count)")
@@ -95,12 +95,12 @@ extension Action {
         ) {
             $0.turnBack()
         }
-        .label(.bar) { !$0.activity.isScript || $0.presentation?.typed != nil ? nil : "back" }
+        .label(.bar) { !$0.activity.isScript || $0.activeLesson?.typed != nil ? nil : "back" }
         .label(.help, text: "Go back by a step")
         .button(.lesson) {
-            guard let presentation = $0.presentation, !presentation.isSilent, !$0.offersRestoring else { return nil }
+            guard let activeLesson = $0.activeLesson, !activeLesson.isSilent, !$0.offersRestoring else { return nil }
             return Button(
-                "back", name: "Page Up", isEnabled: presentation.place.number > 1 && !presentation.isPreparing)
+                "back", name: "Page Up", isEnabled: activeLesson.place.number > 1 && !activeLesson.isPreparing)
         },
     ]
 
@@ -142,7 +142,7 @@ extension Action {
                     : "press r again to take this step again, on a fresh cluster"
             }
         ) { $0.repeatStep() }
-        .label(.bar) { $0.presentation?.isOffCourse == true ? "restore" : nil }
+        .label(.bar) { $0.activeLesson?.isOffCourse == true ? "restore" : nil }
         .label(.lesson) { $0.offersRestoring ? "restore" : nil }
         .label(.help, text: "Take this step again"),
         Action(
@@ -153,7 +153,7 @@ extension Action {
             warning: {
                 if $0.exit == .newCluster { return "press q again to leave the task; s returns to it" }
                 if $0.exit != .freeUse { return "press q again to return to \($0.destination)" }
-                if $0.presentation?.typed != nil { return "press q again to use these nodes freely" }
+                if $0.activeLesson?.typed != nil { return "press q again to use these nodes freely" }
                 return $0.plan.origin == nil
                     ? "press q again to end the lesson; the cluster keeps running"
                     : "press q again to leave this detour; n then returns to the lecture"
@@ -174,12 +174,12 @@ extension Moment {
 
     /// True if the next step would show the answer to a test's question that the student hasn't answered.
     fileprivate var wouldSkipQuestion: Bool {
-        guard test != nil, isAsking, !isPast, presentation?.isPreparing == false else { return false }
+        guard test != nil, isAsking, !isPast, activeLesson?.isPreparing == false else { return false }
         return earlierAnswer == nil && markedChoice == nil
     }
 
     /// True if a browser's button restores the step. It takes the place of "back", because a phone has room for three.
-    fileprivate var offersRestoring: Bool { presentation.map { $0.isOffCourse && $0.isAtLatest } ?? false }
+    fileprivate var offersRestoring: Bool { activeLesson.map { $0.isOffCourse && $0.isAtLatest } ?? false }
 
     fileprivate var warningOfNext: Advice? {
         if wouldSkipQuestion { return "you haven't answered: press a digit, or this key again to skip the question" }
@@ -193,10 +193,10 @@ extension Moment {
         case .lesson: "the lesson"
         case .suspended(.real): "the real nodes"
         case .suspended(.questioned):
-            if case .story = presentation?.subject, shelf.has(.real) {
+            if case .story = activeLesson?.subject, suspendedRuns.has(.real) {
                 "the what-if"
-            } else if case .story = presentation?.subject {
-                shelf[.questioned]?.presentation?.bookmark == nil ? "your cluster" : "the lesson"
+            } else if case .story = activeLesson?.subject {
+                suspendedRuns[.questioned]?.activeLesson?.bookmark == nil ? "your cluster" : "the lesson"
             } else {
                 "the futures"
             }
@@ -212,21 +212,21 @@ extension Moment {
 
     /// The destination of a lesson's primary button; `nil` after a script that plays by itself.
     fileprivate var wayOn: WayOn? {
-        guard let presentation, presentation.typed == nil, !presentation.isSilent || !presentation.phase.hasEnded else {
+        guard let activeLesson, activeLesson.typed == nil, !activeLesson.isSilent || !activeLesson.phase.hasEnded else {
             return nil
         }
-        guard presentation.isAtLatest, presentation.phase == .passed else { return .step }
-        if presentation.subject.isAnswer { return .questions }
+        guard activeLesson.isAtLatest, activeLesson.phase == .passed else { return .step }
+        if activeLesson.subject.isAnswer { return .questions }
         return nextItem == nil && test == nil ? .lessons : .step
     }
 
     fileprivate var effectOfNext: String {
-        guard let presentation, presentation.isAtLatest, !isPast else { return "next" }
-        if presentation.phase.hasFailed { return "repeat the step" }
-        if presentation.phase == .passed, test != nil { return "your result" }
-        if presentation.phase == .passed, endsCore { return "finish" }
-        if presentation.phase == .passed { return "next \(nextItem?.noun ?? "lesson")" }
-        if presentation.isWorking { return isFrozen ? "continue" : "skip ahead" }
+        guard let activeLesson, activeLesson.isAtLatest, !isPast else { return "next" }
+        if activeLesson.phase.hasFailed { return "repeat the step" }
+        if activeLesson.phase == .passed, test != nil { return "your result" }
+        if activeLesson.phase == .passed, endsCore { return "finish" }
+        if activeLesson.phase == .passed { return "next \(nextItem?.noun ?? "lesson")" }
+        if activeLesson.isWorking { return isFrozen ? "continue" : "skip ahead" }
         if wouldSkipQuestion { return "skip" }
         if let move { return move.label }
         return isAsking && chosenCommand == nil ? "show the answer" : "next"

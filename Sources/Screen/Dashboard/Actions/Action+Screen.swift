@@ -1,11 +1,11 @@
 import Basics
 import Canvas
-import TextColumns
 import DashboardState
 import Drawing
-import ScreenContent
 import RaftEvents
+import ScreenContent
 import Script
+import TextColumns
 
 // The actions that change only the screen.
 

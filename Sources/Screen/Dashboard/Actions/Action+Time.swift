@@ -1,7 +1,7 @@
 import ClusterControl
 import DashboardState
-import ScreenContent
 import RaftEvents
+import ScreenContent
 import Script
 
 // The actions on the clock, and the way through the past.
@@ -93,7 +93,7 @@ extension Action {
         }
         .label(.help, text: "List the whole history"),
         Action(.first, does: "Go to the first event that is kept.") {
-            if $0.run.past?.index == $0.run.chronicle.firstIndex { $0.say($0.run.sentenceAtBeginning) }
+            if $0.run.past?.index == $0.run.derived.firstIndex { $0.say($0.run.sentenceAtBeginning) }
             $0.run.showMoment(after: 0)
         }
         .label(.bar) { $0.isPast ? "first" : nil }

@@ -1,11 +1,11 @@
 import ClusterControl
-import Futures
 import DashboardState
-import ScreenContent
+import Drawing
+import Futures
 import RaftAudit
 import RaftEvents
+import ScreenContent
 import Script
-import Drawing
 
 // The actions that open a view or a page.
 
@@ -28,7 +28,7 @@ extension Action {
             $0.run.show(.futures)
         }
         .label(.bar, .views, text: "futures")
-        .button(.futures) { $0.presentation?.typed == nil ? nil : Button("show the answers", isPrimary: true) }
+        .button(.futures) { $0.activeLesson?.typed == nil ? nil : Button("show the answers", isPrimary: true) }
         .label(.help, text: "Show who can win, and why"),
         Action(.editLogs) {
             $0.say("\(ActionID.editLogs.key) works in the futures (\(ActionID.futures.key)); is Caps Lock on?")
@@ -84,5 +84,5 @@ extension Action {
 }
 
 extension Moment {
-    fileprivate var historyLabel: String? { presentation?.typed?.origin.verdict == .yes ? "how they arose" : nil }
+    fileprivate var historyLabel: String? { activeLesson?.typed?.origin.verdict == .yes ? "how they arose" : nil }
 }

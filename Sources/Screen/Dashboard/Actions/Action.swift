@@ -1,8 +1,8 @@
 import Canvas
 import ClusterControl
 import DashboardState
-import ScreenContent
 import RaftEvents
+import ScreenContent
 import Script
 
 /// Something that the user can do, with its keys, its condition, its effect, and its label on each ``Surface``.

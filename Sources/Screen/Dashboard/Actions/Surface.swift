@@ -87,7 +87,7 @@ package enum Surface: Hashable, Sendable, CaseIterable {
 
     /// The keys of lessons, scripts, replays and the past.
     private static func usualBar(at moment: Moment) -> [ActionID] {
-        let ofTypedLogs: [ActionID] = moment.presentation?.typed == nil ? [] : [.futures, .showHistory]
+        let ofTypedLogs: [ActionID] = moment.activeLesson?.typed == nil ? [] : [.futures, .showHistory]
         return [.repeatStep, .answer, .makeMove, .next, .back, .revive] + ofTypedLogs + [
             .console, .write, .kill, .partition, .heal, .traffic, .cut, .lessons, .mode, .freeze, .earlier, .later,
             .first, moment.isPast ? .leave : .now, .again, .earlierSentence, .chaos, .picture, .diagram, .slower,

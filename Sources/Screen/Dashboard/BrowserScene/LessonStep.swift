@@ -1,5 +1,5 @@
-import Lessons
 import DashboardState
+import Lessons
 import ScreenContent
 import Script
 
@@ -36,52 +36,52 @@ package struct LessonStep: Hashable, Sendable {
 
     /// Returns `nil` without a lesson, and after the introduction of a typed board.
     init?(_ moment: Moment) {
-        guard let presentation = moment.presentation, !presentation.isIntroductionOver else { return nil }
-        (name, title) = (presentation.name, presentation.heading)
-        hasGivenLogs = presentation.typed != nil
-        (number, count) = presentation.place
-        if Course.firstLessons.contains(presentation.name) {
-            unexplained = LessonStep.parts.filter { !presentation.hasSaid($0) }
+        guard let activeLesson = moment.activeLesson, !activeLesson.isIntroductionOver else { return nil }
+        (name, title) = (activeLesson.name, activeLesson.heading)
+        hasGivenLogs = activeLesson.typed != nil
+        (number, count) = activeLesson.place
+        if Course.firstLessons.contains(activeLesson.name) {
+            unexplained = LessonStep.parts.filter { !activeLesson.hasSaid($0) }
         }
-        if presentation.isPreparing {
+        if activeLesson.isPreparing {
             remark = "Preparing step \(number) on a fresh cluster …"
-        } else if presentation.isAtLatest, let ending = presentation.ending {
-            let score = ending.isTrouble ? nil : moment.plan.score(in: presentation.name)
+        } else if activeLesson.isAtLatest, let ending = activeLesson.ending {
+            let score = ending.isTrouble ? nil : moment.plan.score(in: activeLesson.name)
             text = moment.run.spokenNames.put(into: ending.text) + (score.map { " " + $0 } ?? "")
             isTrouble = ending.isTrouble
             let next =
-                presentation.isSilent || presentation.subject.isAnswer || ending.isTrouble || moment.test != nil
+                activeLesson.isSilent || activeLesson.subject.isAnswer || ending.isTrouble || moment.test != nil
                 ? nil : moment.nextItem
             remark = next.map { "The next \($0.noun) is \"\($0.title)\"." } ?? ""
             if next != nil, moment.endsCore { remark = "This was the last lesson of the course's core." }
         } else {
-            text = moment.run.spokenNames.put(into: presentation.slide?.text ?? "")
-            remark = LessonStep.remark(on: presentation, at: moment)
-            if case .question(let question, let isAnswered)? = presentation.slide {
+            text = moment.run.spokenNames.put(into: activeLesson.slide?.text ?? "")
+            remark = LessonStep.remark(on: activeLesson, at: moment)
+            if case .question(let question, let isAnswered)? = activeLesson.slide {
                 choices = question.choices.enumerated().map { index, text in
                     Choice(
                         text: text, isRight: isAnswered && question.answer == index + 1,
                         isGuess: moment.markedChoice == index + 1)
                 }
-                takesGuess = !isAnswered && presentation.isAtLatest && presentation.isPresenting && !moment.isPast
+                takesGuess = !isAnswered && activeLesson.isAtLatest && activeLesson.isPresenting && !moment.isPast
             }
         }
     }
 
-    private static func remark(on presentation: Presentation, at moment: Moment) -> String {
-        guard presentation.isAtLatest else { return "" }
+    private static func remark(on activeLesson: ActiveLesson, at moment: Moment) -> String {
+        guard activeLesson.isAtLatest else { return "" }
         if let way = moment.wayBackToStep { return way }
-        if presentation.isWorking { return moment.isFrozen ? "The clock is frozen." : "Watch the cluster …" }
+        if activeLesson.isWorking { return moment.isFrozen ? "The clock is frozen." : "Watch the cluster …" }
         let move = moment.move.map { "Your move: \($0.words)." }
-        return [verdictOnGuess(in: presentation, at: moment), move].compactMap { $0 }.joined(separator: " ")
+        return [verdictOnGuess(in: activeLesson, at: moment), move].compactMap { $0 }.joined(separator: " ")
     }
 
-    private static func verdictOnGuess(in presentation: Presentation, at moment: Moment) -> String? {
-        guard case .question(let question, isAnswered: true)? = presentation.slide, question.isPrediction,
+    private static func verdictOnGuess(in activeLesson: ActiveLesson, at moment: Moment) -> String? {
+        guard case .question(let question, isAnswered: true)? = activeLesson.slide, question.isPrediction,
             let guess = moment.markedChoice
         else { return nil }
         if guess == question.answer { return "That is right." }
-        guard case .sentence? = presentation.allSlides.dropFirst(presentation.step).first else {
+        guard case .sentence? = activeLesson.allSlides.dropFirst(activeLesson.step).first else {
             return "Not quite. The right answer is marked."
         }
         return "Not quite. The next step shows why."

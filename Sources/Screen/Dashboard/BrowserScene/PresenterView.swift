@@ -1,7 +1,7 @@
 import Basics
 import DashboardState
-import Script
 import Drawing
+import Script
 
 /// The lecturer's own view of a step, which the audience doesn't see.
 package struct PresenterView: Hashable, Sendable {
@@ -14,15 +14,15 @@ package struct PresenterView: Hashable, Sendable {
     package var next: String = ""
 
     package init(_ moment: Moment) {
-        guard let presentation = moment.presentation else { return }
-        heading = LessonText(moment).title(of: presentation)
-        sentence = presentation.slide?.text ?? ""
-        notes = presentation.notes.filter { $0.step == presentation.step }.map { $0.text }
+        guard let activeLesson = moment.activeLesson else { return }
+        heading = LessonText(moment).title(of: activeLesson)
+        sentence = activeLesson.slide?.text ?? ""
+        notes = activeLesson.notes.filter { $0.step == activeLesson.step }.map { $0.text }
         next =
-            presentation.allSlides.dropFirst(presentation.step).first?.text ?? moment.plan.part(
-                after: presentation.name)?.title
+            activeLesson.allSlides.dropFirst(activeLesson.step).first?.text ?? moment.plan.part(
+                after: activeLesson.name)?.title
             ?? "The end."
-        guard case .question(let question, _)? = presentation.slide else { return }
+        guard case .question(let question, _)? = activeLesson.slide else { return }
         let (votes, before) = (
             moment.votes(on: question), moment.poll?.question == question ? moment.audience?.votesBefore : nil
         )

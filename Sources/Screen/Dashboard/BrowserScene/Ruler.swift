@@ -1,7 +1,7 @@
 import DashboardState
+import Drawing
 import RaftCore
 import RaftEvents
-import Drawing
 
 /// The timeline that a browser's user drags: all events that are kept, divided into a fixed number of places.
 package struct Ruler: Hashable, Sendable {
@@ -28,16 +28,16 @@ package struct Ruler: Hashable, Sendable {
 extension Screen {
     /// `nil` before the first event, and beside a node's own view.
     package var ruler: Ruler? {
-        guard moment.lens?.hidesCluster != true, let first = moment.run.chronicle.firstMoment else { return nil }
+        guard moment.lens?.hidesCluster != true, let first = moment.run.derived.firstMoment else { return nil }
         guard let axis = TimelineBar(moment).timelineAxis(columns: Ruler.places) else { return nil }
         var bands: [Ruler.Band] = []
-        for band in moment.run.chronicle.bar.bands {
+        for band in moment.run.derived.bar.bands {
             let place = axis.column(of: band.at)
             if bands.last?.place == place { bands.removeLast() }
             bands.append(Ruler.Band(place: place, term: band.term))
         }
         var kinds = [TimelineMarks.Kind?](repeating: nil, count: Ruler.places)
-        for mark in moment.run.chronicle.bar.marks where mark.at >= first {
+        for mark in moment.run.derived.bar.marks where mark.at >= first {
             let place = axis.column(of: mark.at)
             kinds[place] = max(kinds[place] ?? mark.kind, mark.kind)
         }

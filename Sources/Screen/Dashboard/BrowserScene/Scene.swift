@@ -1,8 +1,8 @@
 import DashboardState
-import ScreenContent
-import RaftCore
-import Script
 import Drawing
+import RaftCore
+import ScreenContent
+import Script
 
 /// The moment on the screen, for a browser: the picture or another view, and the lesson's step. It has no cells, and
 /// nothing that gives away the answer to an open question.
@@ -50,7 +50,7 @@ extension Screen {
             notes: moment.isStaged
                 ? [] : [StatusLine(moment).leaderCount, moment.isPast ? "the past" : nil].compactMap { $0 },
             note: moment.promiseLine ?? moment.answerOfLesson ?? moment.loadNote,
-            isNoteAlarming: presentation?.promises?.count(at: moment.run.past?.index ?? .max).lost ?? 0 > 0,
+            isNoteAlarming: activeLesson?.acknowledgedWrites?.count(at: moment.run.past?.index ?? .max).lost ?? 0 > 0,
             selected: moment.selected, rate: moment.actualRate)
     }
 

@@ -1,9 +1,9 @@
-import Lessons
 import DashboardState
+import Drawing
+import Lessons
 import RaftCore
 import RaftEvents
 import Script
-import Drawing
 
 // The buttons, lists and advice around a browser's scene.
 

@@ -52,7 +52,7 @@ extension Screen {
 
     /// The lesson's text, with the choices of a question; `nil` without a lesson, and while it works.
     package var spokenLesson: String? {
-        guard presentation?.isWorking == false else { return nil }
+        guard activeLesson?.isWorking == false else { return nil }
         return LessonText(moment).lines(columns: 1_000).map { line in line.map { $0.text }.joined() }.joined(
             separator: "\n")
     }

@@ -1,11 +1,11 @@
 import Basics
 import Canvas
 import ClusterControl
-import Lessons
 import DashboardState
+import Drawing
+import Lessons
 import RaftCore
 import Script
-import Drawing
 
 /// The summary as a web page in a single file, for the students to take home.
 package struct SummaryFile: View {

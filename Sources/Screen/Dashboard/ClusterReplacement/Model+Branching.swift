@@ -1,8 +1,8 @@
 import ClusterControl
 import DashboardState
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 
 // Commands in the past. They begin a what-if, or replace the later events of simulated nodes.
 extension Model {
@@ -31,7 +31,7 @@ extension Model {
         var point = BranchPoint(after: past.clusterState.sequence, at: past.now)
         point.message = message
         if case .messages(_, .numbered(let number))? = commands.first { point.message = number }
-        let restores = past.index < run.presentationEnd
+        let restores = past.index < run.lessonEnd
         let branch = Branch(
             point: point, state: past.clusterState, rate: speed.rate, restores: restores, commands: commands)
         request(.branch(branch))
@@ -43,7 +43,7 @@ extension Model {
         guard moment.refusalOfAnyPast == nil, let obstacle = run.past?.obstacle, let nearest = obstacle.nearest else {
             return reject(moment.pastRefusal ?? Run.pastNotice)
         }
-        run.showMoment(after: run.chronicle.timeline.index(ofSequence: nearest))
+        run.showMoment(after: run.derived.timeline.index(ofSequence: nearest))
         reject("\(obstacle.reason.text): now at \(run.now.historyTime), the nearest that works")
     }
 
@@ -84,6 +84,6 @@ extension Model {
 
     var lookAtPast: Effect {
         guard let shown = run.past?.clusterState.sequence else { return .releaseMoment }
-        return .holdMoment(shown, first: run.chronicle.timeline[run.chronicle.firstIndex].sequence)
+        return .holdMoment(shown, first: run.derived.timeline[run.derived.firstIndex].sequence)
     }
 }

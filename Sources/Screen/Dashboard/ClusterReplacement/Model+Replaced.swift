@@ -1,8 +1,8 @@
 import ClusterControl
 import DashboardState
-import ScreenContent
 import RaftAudit
 import RaftEvents
+import ScreenContent
 import Script
 import ScriptPlayer
 
@@ -28,15 +28,15 @@ extension Model {
 
     private mutating func setAside(with faults: Faults, in slot: SuspensionSlot, before successor: Successor) {
         if slot != .replaced { discard(slot) }
-        var item = Shelf.Item(run, with: faults, rate: speed.rate, in: slot)
+        var item = SuspendedRuns.Item(run, with: faults, rate: speed.rate, in: slot)
         if case .branch = successor { item.run.console.noteWhatIf() }
-        classroom.shelf.add(item)
+        classroom.suspendedRuns.add(item)
     }
 
     // MARK: - New clusters
 
     /// Makes room for a script or a task, which follows. A browser has a task's text beside the screen.
-    private mutating func prepare(_ start: Start, after former: Run) {
+    private mutating func prepare(_ start: ActivityStart, after former: Run) {
         closeViewsOfFormerCluster()
         if case .givenLogs = start.subject, former.viewport.lens == .futures { run.show(.futures) }
         guard start.subject.isTask, !setup.display.hasButtons else { return }
@@ -55,7 +55,9 @@ extension Model {
         case .phones: return "five seats are open on the audience's page (A): a node without a phone is paused"
         case .reset(endsWhatIf: true): return "\(Model.realNodesWereReset): until the next write, undo brings them back"
         default:
-            guard classroom.shelf.runs(in: .replaced).contains(where: { $0.isUsed || $0.hasData }) else { return "" }
+            guard classroom.suspendedRuns.runs(in: .replaced).contains(where: { $0.isUsed || $0.hasData }) else {
+                return ""
+            }
             let undo: Advice = setup.display.hasButtons ? "undo" : "\(moment.recipe(for: .oldCluster))"
             return "a new cluster: until the next write, \(undo) brings the old one back"
         }
@@ -71,14 +73,14 @@ extension Model {
     // MARK: - Clusters that return
 
     private mutating func adoptRun(numbered number: Int, then sequel: Successor?) {
-        guard let item = classroom.shelf.item(numbered: number) else { return }
-        classroom.shelf.remove(numbered: number)
+        guard let item = classroom.suspendedRuns.item(numbered: number) else { return }
+        classroom.suspendedRuns.remove(numbered: number)
         let former = run
         run = item.run
         if let view = viewBeforeLetters, view.clusterNumber == number {
             viewBeforeLetters = nil
             view.restoreView(of: &run)
-        } else if item.slot == .own, let left = former.presentation {
+        } else if item.slot == .own, let left = former.activeLesson {
             let isLesson = if case .lesson = left.subject { true } else { false }
             if isLesson || classroom.plan.origin != nil { run.ended = EndedLesson(left) }
         } else if item.slot == .real, run.past != nil {
@@ -111,14 +113,14 @@ extension Model {
 
     /// Continues with the cluster of an earlier session.
     mutating func resume(_ earlier: Resumption) {
-        run.chronicle.transcript.origin.look = run.look ?? earlier.look
+        run.derived.transcript.origin.look = run.look ?? earlier.look
         (run.console, run.ended) = (earlier.console, earlier.ended)
         (run.hasOwnWrite, run.hasChosenValue) = (earlier.hasOwnWrite, earlier.hasChosenValue)
         guard !run.activity.isScript else { return run.verdictBeforeReplay = earlier.verdict }
-        run.chronicle.inherit(earlier.verdict)
+        run.derived.inherit(earlier.verdict)
         run.isUsed = true
         // The faults that were just restored are no news.
-        run.chronicle.endResume()
+        run.derived.endResume()
         run.pace = Pace()
         let notice = run.notice
         defer { if notice.isTrouble { run.notice = notice } }

@@ -1,6 +1,6 @@
 import ClusterControl
-import Lessons
 import DashboardState
+import Lessons
 import RaftEvents
 
 // Asking for another cluster, and choosing the slot of the present one. Nothing changes before the reply, because a
@@ -27,13 +27,13 @@ extension Model {
     }
 
     mutating func bringBack(_ slot: SuspensionSlot) {
-        if let suspended = classroom.shelf[slot] { request(.bringBack(suspended.number)) }
+        if let suspended = classroom.suspendedRuns[slot] { request(.bringBack(suspended.number)) }
     }
 
     /// Closes the clusters in a slot.
     mutating func discard(_ slot: SuspensionSlot) {
-        for discarded in classroom.shelf.runs(in: slot).reversed() {
-            classroom.shelf.remove(numbered: discarded.number)
+        for discarded in classroom.suspendedRuns.runs(in: slot).reversed() {
+            classroom.suspendedRuns.remove(numbered: discarded.number)
             effects.append(.close(discarded.number))
         }
     }
@@ -60,7 +60,7 @@ extension Model {
         firstRun(in: [.questioned, .real]).map { .replace(replacement(by: .bringBack($0.number))) }
     }
 
-    private func firstRun(in slots: [SuspensionSlot]) -> Run? { slots.compactMap { classroom.shelf[$0] }.first }
+    private func firstRun(in slots: [SuspensionSlot]) -> Run? { slots.compactMap { classroom.suspendedRuns[$0] }.first }
 
     /// Returns the slots whose clusters must return before the successor comes, in that order.
     private func detours(endedBy successor: Successor) -> [SuspensionSlot] {
@@ -72,14 +72,14 @@ extension Model {
         case .phones: return [.questioned, .real]
         case .branch: return []
         case .bringBack(let number):
-            let slot = classroom.shelf.item(numbered: number)?.slot
+            let slot = classroom.suspendedRuns.item(numbered: number)?.slot
             return slot == .own || slot == .replaced ? [.questioned, .real] : []
         }
     }
 
     private func replacement(by successor: Successor) -> Replacement {
         var replacement = Replacement(by: successor)
-        var slots = classroom.shelf.items.filter { successor != .bringBack($0.run.number) }.map { $0.slot }
+        var slots = classroom.suspendedRuns.items.filter { successor != .bringBack($0.run.number) }.map { $0.slot }
         if let slot = slot(before: successor) {
             let vacates = slot == .replaced && run.traits.hasFixedPlace
             replacement.suspension = Replacement.Suspension(number: run.number, slot: slot, vacates: vacates)
@@ -89,8 +89,8 @@ extension Model {
         replacement.keepsOptions = isFreeUseOfOwnNodes && successor != .phones
         replacement.isForStudent = moment.isForStudent
         // The lesson about phones begins again on them, and any other one ends.
-        let onPhones = Subject.lesson(Lesson.onPhones.name)
-        if successor == .phones, run.presentation?.subject == onPhones { replacement.start = Start(onPhones) }
+        let onPhones = ActivitySubject.lesson(Lesson.onPhones.name)
+        if successor == .phones, run.activeLesson?.subject == onPhones { replacement.start = ActivityStart(onPhones) }
         return replacement
     }
 
@@ -98,7 +98,8 @@ extension Model {
     func slot(before successor: Successor) -> SuspensionSlot? {
         switch successor {
         case .start(let start):
-            return start.subject.isDemonstration && !classroom.shelf.has(.questioned) ? .questioned : slotDuringLesson
+            return start.subject.isDemonstration && !classroom.suspendedRuns.has(.questioned)
+                ? .questioned : slotDuringLesson
         case .newCluster: return slotForUndo
         case .reset: return run.activity.isScript ? nil : slotForUndo
         case .branch: return moment.canBranch ? slotDuringTyping : .real
@@ -108,7 +109,7 @@ extension Model {
 
     private var slotDuringLesson: SuspensionSlot? {
         guard moment.canSetAside else { return nil }
-        let isUsed = run.isUsed || setup.isServed || classroom.shelf.has(.replaced)
+        let isUsed = run.isUsed || setup.isServed || classroom.suspendedRuns.has(.replaced)
         let hasOwnPlace = run.traits.hasFixedPlace && run.ended == nil
         if run.activity.isFreeUse, isUsed || hasOwnPlace { return .own }
         return run.traits.hasFixedPlace ? nil : slotDuringTyping
@@ -120,7 +121,7 @@ extension Model {
     /// Undo skips a cluster that was never used.
     private var slotForUndo: SuspensionSlot? {
         guard moment.canSetAside, !run.activity.isTask else { return nil }
-        let count = classroom.shelf.runs(in: .replaced).count
+        let count = classroom.suspendedRuns.runs(in: .replaced).count
         if count == 0 { return .replaced }
         return run.isUsed && count < Model.replacedMax ? .replaced : nil
     }

@@ -5,7 +5,7 @@ import RaftEvents
 /// The cluster that is to replace the one on the screen.
 package enum Successor: Equatable, Sendable {
     /// A new cluster for a lesson, or a task.
-    case start(Start)
+    case start(ActivityStart)
     /// A new cluster of this size, for free use.
     case newCluster(Int)
     /// A new cluster like the present one, or like the real nodes behind a what-if.
@@ -16,7 +16,7 @@ package enum Successor: Equatable, Sendable {
     case bringBack(Int)
 
     package static func lesson(_ name: String, step: Int) -> Successor {
-        .start(Start(Subject(named: name), step: step))
+        .start(ActivityStart(ActivitySubject(named: name), step: step))
     }
 
     package static func lesson(_ place: Bookmark) -> Successor { .lesson(place.lesson, step: place.number) }
@@ -34,7 +34,7 @@ package struct Replacement: Equatable, Sendable {
 
     package let successor: Successor
     /// The activity on the successor; `nil` for free use, and for a cluster that has an activity already.
-    package internal(set) var start: Start?
+    package internal(set) var start: ActivityStart?
     /// The way in which the present cluster is set aside; `nil` if it is closed.
     package internal(set) var suspension: Suspension?
     /// True if the user's own cluster waits afterwards, and keeps its ports.
@@ -74,7 +74,7 @@ package struct Branch: Equatable, Sendable {
     }
 }
 
-extension Start {
+extension ActivityStart {
     /// Throws unless the session has what the activity needs.
     ///
     /// - Parameter moment: `nil` without a screen.

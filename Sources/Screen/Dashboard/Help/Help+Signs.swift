@@ -1,6 +1,6 @@
 import Canvas
-import Script
 import Drawing
+import Script
 
 extension Help {
     /// Returns the signs of the panes, with their meanings.

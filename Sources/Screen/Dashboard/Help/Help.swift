@@ -1,8 +1,8 @@
-import DashboardState
 import ClusterControl
+import DashboardState
+import Drawing
 import RaftCore
 import Script
-import Drawing
 
 extension HelpGroup {
     init(_ title: String, _ entries: HelpEntry...) { self.init(title, entries) }

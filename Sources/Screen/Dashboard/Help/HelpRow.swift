@@ -1,7 +1,7 @@
 import Canvas
-import TextColumns
 import ClusterControl
 import Script
+import TextColumns
 
 /// A line of the help in two columns.
 package struct HelpRow {

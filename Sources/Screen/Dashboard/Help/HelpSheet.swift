@@ -1,7 +1,7 @@
 import Canvas
-import TextColumns
 import DashboardState
 import Drawing
+import TextColumns
 
 /// The content of the help's first page: the keys that work now, grouped by purpose, and the main signs below them.
 struct HelpSheet {

@@ -1,10 +1,10 @@
 import Canvas
 import ClusterControl
 import DashboardState
-import ScreenContent
-import RaftEvents
-import Script
 import Drawing
+import RaftEvents
+import ScreenContent
+import Script
 
 /// Tracks the timing of key presses, to detect held keys and commands that are typed without the colon. Terminals send no
 /// key-up event, so a silence counts as the release.
@@ -61,7 +61,7 @@ extension Model {
     package var keyDeadline: Int64? {
         if !keyboard.deferred.isEmpty { return keyboard.lastPress }
         if keyboard.hasWaitingKeys { return keyboard.lastPress + keyboard.delay }
-        return classroom.shelf.has(.typing) ? keyboard.lastPress + Keyboard.longPause + 1 : nil
+        return classroom.suspendedRuns.has(.typing) ? keyboard.lastPress + Keyboard.longPause + 1 : nil
     }
 
     /// Carries out the keys that wait. After a longer silence, the last letters can no longer become a command.

@@ -1,6 +1,6 @@
 import Canvas
-import Futures
 import DashboardState
+import Futures
 import Script
 
 // The way from a key or a button to its action: to the top overlay first, and then to the ``KeyScope``.

@@ -1,11 +1,11 @@
 import Canvas
-import Futures
 import DashboardState
-import ScreenContent
+import Drawing
+import Futures
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Script
-import Drawing
 
 // The mouse: a click triggers a button's action, cuts or heals a link, or selects an item. A click on a selected item
 // opens it.
@@ -51,7 +51,7 @@ extension Model {
         case .command(let command): order(command)
         case .choice(let number):
             guard LessonStep(moment)?.takesGuess == true else { return }
-            if run.presentation?.guess != number { guess(number) }
+            if run.activeLesson?.guess != number { guess(number) }
             turnForward()
         case .lesson(let name):
             // An answer is a detour, which returns to the lesson on the screen.
@@ -89,7 +89,7 @@ extension Model {
         case .headline: run.viewport.enlarge(.history)
         case .action(let id): if overlays.top == nil { trigger(id) }
         case .title(run.viewport.focus): run.viewport.isZoomed.toggle()
-        case .moment(run.chronicle.timeline.endIndex - 1): run.returnToPresent()
+        case .moment(run.derived.timeline.endIndex - 1): run.returnToPresent()
         case .moment(let index): run.showMoment(after: index)
         case .future(let node, let entry):
             select(node)

@@ -1,6 +1,6 @@
 import ClusterControl
-import Explanations
 import DashboardState
+import Explanations
 import RaftCore
 import RaftEvents
 import Script
@@ -17,7 +17,7 @@ struct RecentLetters: Sendable {
         let display: DisplaySettings
         let plan: LecturePlan
         let viewport: Viewport
-        @Indirect var past: Past?
+        @Indirect var past: PastMoment?
         @Indirect var activity: Activity
     }
 
@@ -76,13 +76,13 @@ struct RecentLetters: Sendable {
         model.overlays = before.overlays
         model.setup.display = before.display
         model.classroom.plan = before.plan
-        model.run.presentation?.start.sequel = nil
+        model.run.activeLesson?.start.sequel = nil
         if done.contains(.screen(.audience(.open))) { model.effects.append(.screen(.audience(.close))) }
         let isReplaced = model.run.number != before.clusterNumber
-        let isSetAside = model.classroom.shelf.item(numbered: before.clusterNumber) != nil
-        guard isReplaced ? isSetAside : !before.isLeft(by: model.run.presentation, after: done) else {
-            if let presentation = before.activity.presentation {
-                model.request(.start(Start(presentation.subject, step: presentation.namedStep)))
+        let isSetAside = model.classroom.suspendedRuns.item(numbered: before.clusterNumber) != nil
+        guard isReplaced ? isSetAside : !before.isLeft(by: model.run.activeLesson, after: done) else {
+            if let activeLesson = before.activity.activeLesson {
+                model.request(.start(ActivityStart(activeLesson.subject, step: activeLesson.namedStep)))
             }
             return nil
         }
@@ -106,17 +106,17 @@ struct RecentLetters: Sendable {
         model.effects.append(.revert(before.faults, onlyRepairs: hasRepair))
         var lasting = done.flatMap { before.lastingEffects(of: $0) }
         if model.present.leader?.id != before.leader { lasting.append(.election) }
-        let names = Lasting.allCases.filter { lasting.contains($0) }.map { $0.rawValue }
+        let names = IrreversibleEffect.allCases.filter { lasting.contains($0) }.map { $0.rawValue }
         let sentence =
             "letters acted as keys: undone" + (names.isEmpty ? "" : ", except " + names.joined(separator: ", "))
         model.reject(sentence)
-        model.run.chronicle.log.add(sentence, at: model.run.presentNow, weight: .normal)
+        model.run.derived.log.add(sentence, at: model.run.presentNow, weight: .normal)
         return hasRepair ? before.faults : nil
     }
 }
 
 /// An effect that no command reverts.
-private enum Lasting: String, CaseIterable {
+private enum IrreversibleEffect: String, CaseIterable {
     case election = "an election"
     case restart = "a restart"
     case messages = "sent messages"
@@ -125,28 +125,28 @@ private enum Lasting: String, CaseIterable {
 
 extension RecentLetters.Snapshot {
     /// Returns true if the letters have made the lesson's script run on.
-    fileprivate func isLeft(by present: Presentation?, after done: [Effect]) -> Bool {
-        guard let presentation = activity.presentation, let present, presentation.phase.awaited == nil,
+    fileprivate func isLeft(by present: ActiveLesson?, after done: [Effect]) -> Bool {
+        guard let activeLesson = activity.activeLesson, let present, activeLesson.phase.awaited == nil,
             done.contains(.turnPage)
         else { return false }
-        return present.slide == presentation.slide || present.slides.count > presentation.slides.count
+        return present.slide == activeLesson.slide || present.slides.count > activeLesson.slides.count
     }
 
     func restoreView(of run: inout Run) {
         run.viewport = viewport
         run.past = past
         run.isUsed = isUsed || run.isUsed && run.hasData && !activity.isScript
-        guard let presentation = activity.presentation else { return }
-        if !run.activity.isScript || presentation.phase.hasEnded {
-            run.presentation = presentation
-        } else if let present = run.presentation, present.slides.count == presentation.slides.count {
-            _ = run.presentation?.turn(by: presentation.shown - present.shown)
+        guard let activeLesson = activity.activeLesson else { return }
+        if !run.activity.isScript || activeLesson.phase.hasEnded {
+            run.activeLesson = activeLesson
+        } else if let present = run.activeLesson, present.slides.count == activeLesson.slides.count {
+            _ = run.activeLesson?.turn(by: activeLesson.shown - present.shown)
         } else {
             run.returnToPresent()
         }
     }
 
-    fileprivate func lastingEffects(of effect: Effect) -> [Lasting] {
+    fileprivate func lastingEffects(of effect: Effect) -> [IrreversibleEffect] {
         switch effect.command {
         case .nodes(.timeout, _): return [.election]
         case .nodes(let action, let nodes) where [.kill, .power, .wipe].contains(action):

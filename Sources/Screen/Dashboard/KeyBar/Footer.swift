@@ -1,8 +1,8 @@
 import Canvas
-import TextColumns
 import DashboardState
 import Drawing
 import Script
+import TextColumns
 
 /// The last lines of the screen: the timeline and the history, the prompt or the notice, and the keys or the prompt's hints.
 struct Footer: View {

@@ -1,8 +1,8 @@
 import Canvas
-import TextColumns
 import DashboardState
 import Drawing
 import ScreenContent
+import TextColumns
 
 /// The rows of keys at the bottom of the terminal. Each key is a button, too.
 struct KeyBar {

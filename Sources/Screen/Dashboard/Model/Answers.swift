@@ -1,7 +1,7 @@
 import Basics
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Script
 
 extension Command {

@@ -1,7 +1,7 @@
 import Canvas
 import ClusterControl
-import Futures
 import DashboardState
+import Futures
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -53,8 +53,8 @@ package enum DashboardMessage: Sendable {
     /// The lessons to present, in their order.
     indirect case planned(LecturePlan)
     /// A script starts on a fresh cluster. Its steps before the first shown one run without waiting for the presenter.
-    indirect case presenting(Script, Start)
-    indirect case progress(PresentationProgress)
+    indirect case presenting(Script, ActivityStart)
+    indirect case progress(LessonProgress)
 }
 
 /// What a resumed cluster takes over from its earlier run, besides its disks and faults.
@@ -80,7 +80,7 @@ package enum Effect: Equatable, Sendable {
     /// Close the cluster with this number, which is set aside.
     case close(Int)
     /// Play a script on the cluster, which is new. With a pace, the script controls the clock.
-    indirect case play(Script, Start, pace: Double?)
+    indirect case play(Script, ActivityStart, pace: Double?)
     /// Continue the lesson that waits for the presenter.
     case turnPage
     /// Play the rest of the lesson's step at full speed.

@@ -1,7 +1,7 @@
 import Basics
 import DashboardState
-import Script
 import Drawing
+import Script
 
 // The audience's web page, and the votes on a lesson's question.
 
@@ -15,21 +15,21 @@ extension Model {
     /// Passes an order to the web page. Before the audience may use the cluster, a finished lesson's faults are undone.
     mutating func order(_ order: AudienceOrder) {
         if order == .close { overlays.closeAll() }
-        if order == .play(true), run.presentation?.phase == .passed { leaveActivity() }
+        if order == .play(true), run.activeLesson?.phase == .passed { leaveActivity() }
         effects.append(.screen(.audience(order)))
     }
 
     /// Lets the audience vote on a question that is asked aloud, or ends or repeats the vote.
     mutating func advanceVote() {
-        guard classroom.audience != nil, moment.isAsking, run.presentation?.isAtLatest == true else {
+        guard classroom.audience != nil, moment.isAsking, run.activeLesson?.isAtLatest == true else {
             return say("no question is open: the audience votes when a lesson asks")
         }
-        if moment.poll == nil { run.presentation?.isVoteWanted = true } else { order(.vote) }
+        if moment.poll == nil { run.activeLesson?.isVoteWanted = true } else { order(.vote) }
     }
 
     /// Records a show of hands on the question on the screen.
     mutating func count(hands: [Int]) {
-        guard case .question(let question, _)? = run.presentation?.slide else {
+        guard case .question(let question, _)? = run.activeLesson?.slide else {
             return reject("hands works while a lesson shows a question")
         }
         if moment.poll?.question == question, let audience = classroom.audience,

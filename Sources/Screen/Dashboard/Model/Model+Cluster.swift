@@ -1,11 +1,11 @@
 import ClusterControl
-import KeyValue
 import DashboardState
-import ScreenContent
+import Drawing
+import KeyValue
 import RaftEvents
+import ScreenContent
 import Script
 import ScriptPlayer
-import Drawing
 
 // The user's commands.
 
@@ -86,37 +86,37 @@ extension Model {
         if command.name == .freeTimer { run.hasFreedTimers = true }
         // Other programs take long to start, so their lesson continues until a line fails.
         let passesTime = (command == .thaw || command.capability == .steps) && present.shows(.algorithm)
-        run.presentation?.state.apply(.interfered(passesTime ? .timePassed : .touched))
+        run.activeLesson?.state.apply(.interfered(passesTime ? .timePassed : .touched))
         let changesCluster =
             ![.clock, .steps].contains(command.capability) && (present.leader != nil || !command.needsLeader)
         guard changesCluster else { return true }
-        guard let presentation = run.presentation, !run.activity.savesCluster else {
+        guard let activeLesson = run.activeLesson, !run.activity.savesCluster else {
             // A mere look at a new cluster must not replace the last run.
             run.isUsed = run.isUsed || command.leavesMark
             return true
         }
-        guard presentation.phase == .passed else {
-            return presentation.isSilent || disturb(presentation, by: command, runsClock: runsClock)
+        guard activeLesson.phase == .passed else {
+            return activeLesson.isSilent || disturb(activeLesson, by: command, runsClock: runsClock)
         }
         guard !run.isUsed else { return true }
         // The cluster may not work with the finished lesson's faults. While the user's own cluster waits, the lesson's last
         // words stay and name the way back.
-        if moment.hasOwnCluster || presentation.subject.isDemonstration {
+        if moment.hasOwnCluster || activeLesson.subject.isDemonstration {
             undoLessonFaults(runsClock: runsClock)
         } else {
             beginFreeUse(runsClock: runsClock)
         }
         run.isUsed = true
-        return presentation.isSilent || !command.isDoneByRestoring
+        return activeLesson.isSilent || !command.isDoneByRestoring
     }
 
     /// Lets the clock run for a command during a lesson. The next step then needs a fresh cluster.
-    private mutating func disturb(_ presentation: Presentation, by command: Command, runsClock: Bool) -> Bool {
-        guard !presentation.isPreparing else {
-            reject("wait a moment: the lesson prepares step \(presentation.start.step)")
+    private mutating func disturb(_ activeLesson: ActiveLesson, by command: Command, runsClock: Bool) -> Bool {
+        guard !activeLesson.isPreparing else {
+            reject("wait a moment: the lesson prepares step \(activeLesson.start.step)")
             return false
         }
-        run.presentation?.state.apply(.interfered(.changed))
+        run.activeLesson?.state.apply(.interfered(.changed))
         if runsClock, !command.actsOnMessages { runClock() }
         // After a fault, the audience wants to see an election. Timers that the lesson holds would prevent it.
         if command.isFault, present.nodes.contains(where: { $0.isTimerHeld }) {

@@ -1,9 +1,9 @@
 import Canvas
-import Lessons
 import DashboardState
-import ScreenContent
+import Lessons
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Script
 
 // Tasks, and the student's progress through the course.
@@ -24,7 +24,7 @@ extension Model {
         if task.isSolved, let item = task.item { noteFinished(item.name) }
     }
 
-    /// Applies events without subtitles. During a replay, it also discards their notices.
+    /// Applies events without pacing the history. During a replay, it also discards their notices.
     mutating func skip(_ events: [Event], to now: Instant) {
         let notice = run.notice
         apply(events, at: now)
@@ -94,11 +94,11 @@ extension Model {
     mutating func selectNodeOfStep() { if let node = moment.nodeOfStep { run.viewport.point(at: node) } }
 
     /// Records the step that a student has got to. One who leaves at the last step has seen all of the lesson.
-    mutating func noteProgress(in presentation: Presentation) {
-        guard case .lesson(let name) = presentation.subject, classroom.plan.chosen.isEmpty else { return }
-        let isLast = presentation.slides.count == presentation.allSlides.count
+    mutating func noteProgress(in activeLesson: ActiveLesson) {
+        guard case .lesson(let name) = activeLesson.subject, classroom.plan.chosen.isEmpty else { return }
+        let isLast = activeLesson.slides.count == activeLesson.allSlides.count
         let line =
-            isLast ? classroom.plan.endVisit(to: name) : classroom.plan.reach(step: presentation.slides.count, in: name)
+            isLast ? classroom.plan.endVisit(to: name) : classroom.plan.reach(step: activeLesson.slides.count, in: name)
         if let line { effects.append(.screen(.keepProgress(line))) }
         if isLast { noteFinished(name) }
     }
@@ -115,12 +115,12 @@ extension Model {
     mutating func pressDigit(atQuestion number: Int) {
         guard !moment.isForStudent, run.clusterState[NodeID(number)] != nil else { return guess(number) }
         select(NodeID(number))
-        run.presentation?.guess(number)
+        run.activeLesson?.guess(number)
     }
 
     /// Marks a choice of the open question. A test doesn't accept a second answer.
     mutating func guess(_ number: Int) {
-        guard case .question(let question, isAnswered: false)? = run.presentation?.slide else { return }
+        guard case .question(let question, isAnswered: false)? = run.activeLesson?.slide else { return }
         guard moment.test == nil || moment.earlierAnswer == nil else {
             return reject("you have seen this answer already, and only your first try counts")
         }
@@ -128,23 +128,23 @@ extension Model {
             return reject("the choices are 1-\(question.choices.count): press the digit in front of your answer")
         }
         say("")
-        run.presentation?.guess(number)
+        run.activeLesson?.guess(number)
     }
 
     /// Begins a new attempt at a lesson that starts before its first question. An unfinished test continues instead.
-    mutating func beginAttempt(at presentation: Presentation) {
+    mutating func beginAttempt(at activeLesson: ActiveLesson) {
         if let test = moment.test, classroom.plan.openQuestion(in: test) != nil { return }
         // After an experiment, the lesson goes on where it was.
-        guard presentation.start.sequel == nil, presentation.start.step <= presentation.script.step(ofQuestion: 1)
+        guard activeLesson.start.sequel == nil, activeLesson.start.step <= activeLesson.script.step(ofQuestion: 1)
         else { return }
-        classroom.plan.book.beginAttempt(at: presentation.name)
+        classroom.plan.book.beginAttempt(at: activeLesson.name)
     }
 
     /// Records the student's answer to the latest question, whose solution is now shown.
-    mutating func noteAnswer(to question: Question, in presentation: Presentation) {
-        let answer = AnswerBook.Answer(choice: presentation.guess, isRight: presentation.guess == question.answer)
-        let number = presentation.numberOfQuestion(at: presentation.slides.count)
-        guard let line = classroom.plan.book.note(answer, to: number, in: presentation.name), let test = moment.test
+    mutating func noteAnswer(to question: Question, in activeLesson: ActiveLesson) {
+        let answer = AnswerBook.Answer(choice: activeLesson.guess, isRight: activeLesson.guess == question.answer)
+        let number = activeLesson.numberOfQuestion(at: activeLesson.slides.count)
+        guard let line = classroom.plan.book.note(answer, to: number, in: activeLesson.name), let test = moment.test
         else { return }
         effects.append(.screen(.keepProgress(line)))
         if number == test.topics.count { noteFinished(test.name) }

@@ -1,14 +1,14 @@
 import Canvas
-import TextColumns
 import ClusterControl
+import DashboardState
+import Drawing
 import Explanations
 import KeyValue
-import DashboardState
-import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents
-import Drawing
+import ScreenContent
+import TextColumns
 
 // The cluster's events, and the notices that they cause.
 
@@ -20,13 +20,13 @@ extension Model {
             let event = whole.shortened
             // A replay has returned to the start of the trace: discard what was derived from its events.
             if run.activity.isTrace, case .began = event.kind {
-                (run.chronicle, run.past) = (run.chronicle.restarted, nil)
+                (run.derived, run.past) = (run.derived.restarted, nil)
             }
             run.fold(event)
             note(event)
             followSpeed(at: event)
             for outcome in run.openCommands.apply(event, given: present) { note(outcome) }
-            if run.presentation?.isPreparing == false { classroom.plan.story.apply(event) }
+            if run.activeLesson?.isPreparing == false { classroom.plan.story.apply(event) }
         }
         run.noteStaleReads(among: events)
         run.followTraffic()
@@ -51,10 +51,10 @@ extension Model {
     private mutating func reportFindings() {
         for finding in run.audit.findings[run.reportedFindings...] {
             // A replay's clock has no events of its own in the trace, and uses the number of the event before.
-            let index = run.chronicle.timeline.lastIndex { $0.sequence == finding.sequence && !$0.isAboutClock }
-            run.chronicle.log.add("\(finding)", at: run.presentNow, weight: .alarming, index: index)
-            run.chronicle.bar.addViolation(at: run.presentNow)
-            run.chronicle.service.markViolation(at: present.now)
+            let index = run.derived.timeline.lastIndex { $0.sequence == finding.sequence && !$0.isAboutClock }
+            run.derived.log.add("\(finding)", at: run.presentNow, weight: .alarming, index: index)
+            run.derived.bar.addViolation(at: run.presentNow)
+            run.derived.service.markViolation(at: present.now)
             if run.activity.isScript {
                 classroom.plan.story.apply(finding, isRuleOff: present.settings?.rulesOff.isEmpty == false)
             }
@@ -86,7 +86,7 @@ extension Model {
                 ? answer.result.description
                 : run.spokenNames.put(into: answer.result.wordsWithLeader(for: present.lastAnswered))
             let isStale = run.audit.clients.staleRead == answer.call
-            let overlap = CallReport.overlap(of: answer, run.chronicle.recent) ?? ""
+            let overlap = CallReport.overlap(of: answer, run.derived.recent) ?? ""
             let isTrouble = isStale || !answer.result.isOK && !answer.result.isRedirect
             show(Notice(words + (isStale ? ": STALE" : overlap) + hint, isTrouble: isTrouble), asEndOf: call.line)
             showKeys(answer.result)
@@ -109,7 +109,7 @@ extension Model {
             // The history has no steps of traffic, or of other programs' nodes.
             let isForeign = !present.shows(.decisions) && step.message == nil
             guard !showsHistory || isForeign || run.hasTraffic else { return }
-            guard !overlays.hasConsole, overlays.top?.traits.pick == nil, run.presentation?.isWorking != true else {
+            guard !overlays.hasConsole, overlays.top?.traits.pick == nil, run.activeLesson?.isWorking != true else {
                 return
             }
             say("\(event.at.historyTime) " + run.spokenNames.put(into: step.sentence))
@@ -158,8 +158,8 @@ extension Model {
 
     /// Points to the first step in which a rule that is off has made a difference.
     private mutating func noteSkip(_ skipped: Skipped, of node: NodeID) {
-        let index = run.chronicle.timeline.endIndex - 1
-        guard run.chronicle.recent.rules.firstSkips[skipped.rule]?.index == index else { return }
+        let index = run.derived.timeline.endIndex - 1
+        guard run.derived.recent.rules.firstSkips[skipped.rule]?.index == index else { return }
         guard !run.activity.isScript else { return }
         run.unseenSkip = index
         guard moment.lens?.hidesCluster != true else { return }

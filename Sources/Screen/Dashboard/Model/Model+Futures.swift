@@ -1,7 +1,7 @@
-import Futures
 import DashboardState
-import ScreenContent
+import Futures
 import RaftCore
+import ScreenContent
 import Script
 import ScriptPlayer
 
@@ -21,9 +21,9 @@ extension Model {
     /// Ends the script of a board. The way to its leader isn't news.
     mutating func open(_ board: StagedBoard, after script: Script) {
         run.pace = Pace()
-        run.chronicle.endPrologue()
+        run.derived.endPrologue()
         guard board.isLed, let leader = board.leader else { return }
-        run.chronicle.transcript.endPrologue(script)
+        run.derived.transcript.endPrologue(script)
         if run.viewport.lens == nil { run.viewport.selected = leader.node }
     }
 
@@ -31,7 +31,7 @@ extension Model {
         var board = try? moment.outlook().board
         for node in 0..<(board?.rows.count ?? 0) { board?.rows[node].term = nil }
         if board?.logs.contains([]) == true { board?.omitted = 0 }
-        if let typed = run.presentation?.typed?.given, typed.logs == board?.logs ?? typed.logs, !run.isUsed {
+        if let typed = run.activeLesson?.typed?.given, typed.logs == board?.logs ?? typed.logs, !run.isUsed {
             board = typed
         }
         openPrompt(board?.lineWithNames ?? "futures ")
@@ -70,16 +70,16 @@ extension Model {
     }
 
     mutating func demonstrateHistory() {
-        guard let typed = run.presentation?.typed else {
+        guard let typed = run.activeLesson?.typed else {
             return say("B is for typed logs, and Left goes back in time; is Caps Lock on?")
         }
         let origin = Origin(typed.origin.given.asDrawn, endsWithLeader: true)
         do { demonstrate(.demonstration(try origin.script())) } catch { reject(error.description) }
     }
 
-    mutating func demonstrate(_ subject: Subject) {
+    mutating func demonstrate(_ subject: ActivitySubject) {
         guard moment.hasOwnNodes else { return reject(Model.needsOwnNodes) }
         guard moment.canSetAside else { return reject(Model.needsShelf) }
-        replaceCluster(by: .start(Start(subject)))
+        replaceCluster(by: .start(ActivityStart(subject)))
     }
 }

@@ -25,12 +25,12 @@ extension Model {
         if moment.layout.enlarged == .history { run.viewport.leavePanes() }
     }
 
-    mutating func goToEarlierStep(by stride: Stops.Stride = .steps) {
+    mutating func goToEarlierStep(by stride: HistoryStops.StopKind = .steps) {
         let before = run.now
         let wasPast = moment.isPast
         let hasMoved = run.goToEarlierStep(by: stride)
         guard !moment.hasConsole else { return }
-        let hasForgotten = run.chronicle.timeline.startIndex > 0
+        let hasForgotten = run.derived.timeline.startIndex > 0
         guard hasMoved else {
             return say(hasForgotten ? "earlier steps are no longer kept" : "there is no earlier step")
         }
@@ -39,8 +39,8 @@ extension Model {
         if moment.lens != nil { nameEvent(ifAt: before) }
     }
 
-    mutating func goToLaterStep(by stride: Stops.Stride = .steps) {
-        let isForgotten = run.shownIndex < run.chronicle.timeline.startIndex
+    mutating func goToLaterStep(by stride: HistoryStops.StopKind = .steps) {
+        let isForgotten = run.shownIndex < run.derived.timeline.startIndex
         let notice = isForgotten ? "the steps after that moment are no longer kept" : ""
         if !moment.hasConsole { say(moment.isPast ? notice : Run.presentNotice) }
         run.goToLaterStep(by: stride)

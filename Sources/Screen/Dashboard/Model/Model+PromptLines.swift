@@ -1,12 +1,12 @@
 import ClusterControl
+import DashboardState
+import Drawing
 import Explanations
 import Lessons
-import DashboardState
-import ScreenContent
 import RaftAudit
 import RaftEvents
+import ScreenContent
 import Script
-import Drawing
 
 // The lines that are entered at the prompt.
 
@@ -60,10 +60,10 @@ extension Model {
         case .futures(let board): open(board)
         case .nodes(let count): resize(to: count)
         case .expect(let condition):
-            let whole = auditedState.including(run.chronicle.earlierVerdict)
+            let whole = auditedState.including(run.derived.earlierVerdict)
             show(Notice(condition.answer(for: whole), isTrouble: !condition.holds(for: whole)))
         case .say(let sentence):
-            run.chronicle.log.add("» \(sentence)", at: run.presentNow, weight: .important)
+            run.derived.log.add("» \(sentence)", at: run.presentNow, weight: .important)
             if !setup.display.showsDetails { say("» \(sentence)") }
         case .display(let lens):
             if lens == nil { setup.display.showsDetails = false }
@@ -106,7 +106,7 @@ extension Model {
     private mutating func explanation() -> Page? {
         let page = WhyPage(moment)
         if moment.showsPicture, let line = moment.chosenHistoryLine ?? moment.history.lines.last {
-            guard run.chronicle.timeline.indices.contains(line.index) else {
+            guard run.derived.timeline.indices.contains(line.index) else {
                 say("the causes of that line are no longer kept")
                 return nil
             }

@@ -1,10 +1,10 @@
 import Canvas
 import ClusterControl
 import DashboardState
-import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Script
 import ScriptPlayer
 
@@ -27,7 +27,7 @@ extension Model {
         guard !ending.isTrouble else {
             return Notice(ending.text.replacing("The lesson", with: "The replay"), isTrouble: true)
         }
-        let parts = run.chronicle.transcript.differences(from: script, in: present).map { $0 == "keys" ? "store" : $0 }
+        let parts = run.derived.transcript.differences(from: script, in: present).map { $0 == "keys" ? "store" : $0 }
         let caveat = present.hasTrafficWrites ? "with only the start of the traffic" : "so elections may differ"
         guard !parts.isEmpty else { return Notice("your commands were repeated on new nodes, \(caveat)") }
         return Notice("the replay differs from the saved run in its \(parts.joined(separator: ", "))", isTrouble: true)
@@ -35,11 +35,11 @@ extension Model {
 
     /// Continues with free use, or with the lesson that was on the screen. A warning must be seen first.
     mutating func endRestoring(with notice: Notice) {
-        guard case .restoring(_, let step, let remark) = run.presentation?.subject else { return }
+        guard case .restoring(_, let step, let remark) = run.activeLesson?.subject else { return }
         run.isUsed = true
         run.hasOwnWrite = present.hasUserWrites || present.hadDisks
-        if let earlier = run.verdictBeforeReplay.take() { run.chronicle.inherit(earlier.afterReplay(with: run.audit)) }
-        closePresentation(at: 0)
+        if let earlier = run.verdictBeforeReplay.take() { run.derived.inherit(earlier.afterReplay(with: run.audit)) }
+        closeLesson(at: 0)
         run.pace = Pace()
         effects += [.endLesson, .perform(.speed(speed.rate))]
         show(notice.isTrouble ? notice : remark.map { Notice($0) } ?? notice)

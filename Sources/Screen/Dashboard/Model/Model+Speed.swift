@@ -1,10 +1,10 @@
 import ClusterControl
 import DashboardState
-import ScreenContent
+import Drawing
 import RaftEvents
+import ScreenContent
 import Script
 import ScriptPlayer
-import Drawing
 
 // The clock's speed: the user's choice, and what overrides it on one cluster.
 
@@ -40,7 +40,7 @@ extension Model {
     /// Carries out `speed auto`.
     mutating func resumeAutomaticPace() {
         if let paceRefusal = moment.paceRefusal { return reject(paceRefusal) }
-        order(.speed(Performance.defaultPace))
+        order(.speed(PlayerPacing.defaultPace))
         guard takesSpeed else { return }
         speed.isAutomatic = true
         say("speed auto \(moment.symbols.arrow) the clock slows down while something happens")

@@ -1,12 +1,12 @@
 import Canvas
 import ClusterControl
+import DashboardState
 import Explanations
 import KeyValue
-import DashboardState
-import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Script
 import ScriptPlayer
 
@@ -80,11 +80,11 @@ package struct Model: Sendable {
         switch message {
         case .key, .action, .pointed, .typed: receive(message)
         case .silence: handleSilence()
-        case .forgot(let sequence): run.chronicle.forget(upTo: sequence)
+        case .forgot(let sequence): run.derived.forget(upTo: sequence)
         case .obstacle(let obstacle): run.past?.obstacle = obstacle
         case .faultControl(let control): run.faultControl = control
         case .resumed(let resumption): resume(resumption)
-        case .foundDisks: run.chronicle.inherit(.unknown)
+        case .foundDisks: run.derived.inherit(.unknown)
         case .replaced(let replacement, let traits, let faults): complete(replacement, traits, faults: faults)
         case .events(let events, let now): apply(events, at: now)
         case .resized(let size): setup.size = size
@@ -104,7 +104,7 @@ package struct Model: Sendable {
         case .refused(let error):
             keyboard.letters.noteRefusal()
             reject(error)
-            run.chronicle.log.add(error.description, at: run.presentNow, weight: .normal)
+            run.derived.log.add(error.description, at: run.presentNow, weight: .normal)
         }
         run.updateLens()
         run.updateKeyCopy()
@@ -201,7 +201,7 @@ package struct Model: Sendable {
 
     /// Moves the cards that change their seats. Call this before each drawing, with the real time in nanoseconds.
     package mutating func animate(at time: Int64) {
-        let seats = Seating.seats(for: run.clusterState.groups(cuttingOff: overlays.top?.traits.plannedSide))
-        run.glide.move(to: seats, at: time, isVisible: !setup.display.showsDetails)
+        let seats = RingOrder.seats(for: run.clusterState.groups(cuttingOff: overlays.top?.traits.plannedSide))
+        run.cardMovement.move(to: seats, at: time, isVisible: !setup.display.showsDetails)
     }
 }

@@ -1,8 +1,8 @@
 import ClusterControl
 import DashboardState
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 
 // The hints that follow a fault or a repair, where its effect may not be what the user has meant.
 

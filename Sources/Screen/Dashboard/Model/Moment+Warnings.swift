@@ -1,7 +1,7 @@
 import DashboardState
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 
 // The answers to the first press of a key that destroys something. A second press confirms it.
 

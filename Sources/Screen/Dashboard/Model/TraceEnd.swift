@@ -1,9 +1,9 @@
 import Canvas
 import DashboardState
-import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents
+import ScreenContent
 
 /// The dashboard's state after the last event of a trace. `replay` computes it while it reads the trace. The key End
 /// then only copies it.
@@ -32,7 +32,7 @@ package struct TraceEnd: Sendable {
 
     /// The number of the event that has first broken a property.
     package var firstViolation: UInt64? {
-        var audit = run.chronicle.auditedState.audit
+        var audit = run.derived.auditedState.audit
         audit.finish()
         return audit.firstFinding(besides: [])?.sequence
     }
@@ -44,7 +44,7 @@ extension Model {
     /// Takes over all that follows from the events. The user's view stays as it is.
     mutating func jump(to end: TraceEnd) {
         let later = end.run
-        run.chronicle = later.chronicle
+        run.derived = later.derived
         run.presentNow = later.presentNow
         run.reportedFindings = later.reportedFindings
         run.staleReads = later.staleReads

@@ -1,8 +1,8 @@
 import Canvas
-import TextColumns
 import DashboardState
 import Drawing
 import Script
+import TextColumns
 
 /// The first page of the help: the most useful keys that work now, each with its effect on this cluster.
 final class ActionList: Overlay {
@@ -63,15 +63,15 @@ final class ActionList: Overlay {
 
     private static let title = "Help: what you can do now"
 
-    private func sheet(at moment: Moment) -> HelpSheet { HelpSheet(moment, height: Frame.height(at: moment)) }
+    private func sheet(at moment: Moment) -> HelpSheet { HelpSheet(moment, height: ViewFrame.height(at: moment)) }
 
     /// Returns the frame, whose lines are the sheet's rows. With the last key, the signs after it come into sight.
-    private func frame(of sheet: HelpSheet, at moment: Moment) -> Frame {
-        var frame = Frame(moment, title: ActionList.title)
+    private func frame(of sheet: HelpSheet, at moment: Moment) -> ViewFrame {
+        var frame = ViewFrame(moment, title: ActionList.title)
         let width = moment.size.columns / sheet.columnCount
         frame.lines = sheet.rows.map { lines in
             let room = lines.count == 1 ? frame.width : width - 2
-            return Frame.Line(
+            return ViewFrame.Line(
                 lines.enumerated().flatMap { place, line -> StyledText in
                     let text = text(of: line, in: sheet, columns: room)
                     return place == lines.count - 1 ? text : text + [("".padded(to: width - text.width), .plain)]
@@ -90,7 +90,7 @@ final class ActionList: Overlay {
         for (row, lines) in zip(frame.inside.rows, sheet.rows[frame.visible]) {
             for (place, line) in lines.enumerated() {
                 guard case .key(let index) = line, index == chosen else { continue }
-                Frame.select(row: row, columns: place * width..<(place + 1) * width, on: &canvas)
+                ViewFrame.select(row: row, columns: place * width..<(place + 1) * width, on: &canvas)
             }
         }
     }

@@ -1,9 +1,9 @@
 import Canvas
 import ClusterControl
-import KeyValue
-import Lessons
 import DashboardState
 import Drawing
+import KeyValue
+import Lessons
 import RaftEvents
 import Script
 

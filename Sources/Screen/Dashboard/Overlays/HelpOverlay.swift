@@ -1,9 +1,9 @@
 import Canvas
-import TextColumns
 import DashboardState
 import Drawing
 import RaftEvents
 import Script
+import TextColumns
 
 /// The whole help, which typing filters: keys and commands on the left, explanations on the right. A narrow terminal
 /// shows them below each other.
@@ -27,7 +27,7 @@ final class HelpOverlay: Overlay {
     var traits: OverlayTraits { OverlayTraits(covers: .body, field: ("help: ", "a word in the help", filter)) }
 
     func actions(at moment: Moment) -> [Action] {
-        let page = Frame.height(at: moment)
+        let page = ViewFrame.height(at: moment)
         return [
             Action(.close, also: ["Enter"]) { $0.overlays.pop() }.closing(),
             Action(.up) { self.move(by: -1, in: &$0) },
@@ -65,7 +65,7 @@ final class HelpOverlay: Overlay {
     }
 
     /// Returns the lines of each topic that has what the user searches for.
-    private func topics(at moment: Moment) -> [(name: String, lines: [Frame.Line])] {
+    private func topics(at moment: Moment) -> [(name: String, lines: [ViewFrame.Line])] {
         let isEtcd = moment.run.present.kind.isEtcd
         return Help.topics(matching: filter.line, moment.symbols, isEtcd: isEtcd, course: moment.plan.parts).map {
             topic in
@@ -75,20 +75,22 @@ final class HelpOverlay: Overlay {
 
     /// Returns a group's lines. Its first column is as wide as its own forms need. On a narrow screen, a form has a row
     /// of its own.
-    private func lines(of group: HelpGroup, at moment: Moment) -> [Frame.Line] {
+    private func lines(of group: HelpGroup, at moment: Moment) -> [ViewFrame.Line] {
         let widths = group.entries.map { $0.form.width }.filter { $0 <= HelpOverlay.formWidthMax }
         let formWidth = moment.sizeClass == .narrow ? 0 : widths.max() ?? 0
         let start = formWidth + HelpOverlay.gap
         return group.rows(left: formWidth, right: moment.size.columns - 2 - start, limits: moment.run.limits).map {
             row in
-            guard !row.isHeading else { return Frame.Line([(row.left, .faint)], isHeading: true) }
+            guard !row.isHeading else { return ViewFrame.Line([(row.left, .faint)], isHeading: true) }
             let style: Style = row.isImpossible ? .faint : .plain
-            return Frame.Line([(row.left.padded(to: start), row.isImpossible ? style : style.bold), (row.right, style)])
+            return ViewFrame.Line([
+                (row.left.padded(to: start), row.isImpossible ? style : style.bold), (row.right, style),
+            ])
         }
     }
 
-    func frame(at moment: Moment) -> Frame {
-        var frame = Frame(moment, title: filter.text.isEmpty ? "Help" : "Help on '\(filter.line)'")
+    func frame(at moment: Moment) -> ViewFrame {
+        var frame = ViewFrame(moment, title: filter.text.isEmpty ? "Help" : "Help on '\(filter.line)'")
         frame.lines = topics(at: moment).flatMap { $0.lines }
         frame.scrolling = .from(line: top)
         frame.lack = "Nothing has this name."

@@ -1,9 +1,9 @@
 import Canvas
-import TextColumns
-import Lessons
 import DashboardState
 import Drawing
+import Lessons
 import Script
+import TextColumns
 
 /// The course, or the parts of a lecture. Typing searches them, and Enter starts the chosen one.
 final class LessonList: Overlay {
@@ -69,7 +69,7 @@ final class LessonList: Overlay {
         let parts = parts(at: moment)
         let cursor = ListCursor(chosen, of: parts.count)
         let part = chosenPart(at: moment)
-        let page = Frame.height(at: moment) - 1
+        let page = ViewFrame.height(at: moment) - 1
         let common = [
             choice(.up, cursor.moved(by: -1, wraps: true)),
             choice(.down, cursor.moved(by: 1, wraps: true)).label(.bar, text: "choose"),
@@ -128,9 +128,9 @@ final class LessonList: Overlay {
         model.overlays.replaceTop(by: LessonList(chosen: cursor.moved(by: step), search: search))
     }
 
-    private func frame(at moment: Moment) -> Frame {
+    private func frame(at moment: Moment) -> ViewFrame {
         let (plan, parts) = (moment.plan, parts(at: moment))
-        var frame = Frame(moment, title: plan.hasAnswers ? "The course" : "Lessons")
+        var frame = ViewFrame(moment, title: plan.hasAnswers ? "The course" : "Lessons")
         let remarks = plan.remarks
         for (index, part) in parts.enumerated() {
             let beginsChapter = !part.chapter.isEmpty && (index == 0 || parts[index - 1].chapter != part.chapter)
@@ -139,10 +139,10 @@ final class LessonList: Overlay {
                 let minutes = own.compactMap { $0.minutes }.reduce(0, +)
                 let progress =
                     "  \(own.count(where: plan.isFinished)) of \(own.count) finished, \(minutes) minutes in all"
-                frame.lines.append(Frame.Line([(part.chapter, .plain.bold), (progress, .faint)], isHeading: true))
+                frame.lines.append(ViewFrame.Line([(part.chapter, .plain.bold), (progress, .faint)], isHeading: true))
             }
             let rows = rows(of: part, remark: remarks[part.name], columns: frame.width, at: moment)
-            frame.lines += rows.map { Frame.Line($0, item: index) }
+            frame.lines += rows.map { ViewFrame.Line($0, item: index) }
         }
         frame.chosen = chosen
         frame.note = moment.fateOfCluster ?? chosenPart(at: moment)?.name ?? ""

@@ -1,8 +1,8 @@
 import Canvas
 import DashboardState
+import Drawing
 import RaftCore
 import RaftEvents
-import Drawing
 
 /// The choice of one of the selected node's links, by the node at its other end. It ends at any other key, or after a
 /// few seconds, so that a later digit selects a node again.

@@ -61,6 +61,6 @@ extension Model {
 
     /// True if the nodes have started with data from a directory.
     private var hasEarlierData: Bool {
-        run.chronicle.transcript.hadDisks && run.chronicle.transcript.origin.boots.isEmpty
+        run.derived.transcript.hadDisks && run.derived.transcript.origin.boots.isEmpty
     }
 }

@@ -1,10 +1,10 @@
 import Canvas
 import ClusterControl
 import DashboardState
-import ScreenContent
+import Drawing
 import RaftCore
 import RaftEvents
-import Drawing
+import ScreenContent
 
 /// The message that the user has pointed at.
 struct MessagePick: Sendable {
@@ -41,7 +41,7 @@ final class MessageChoice: Overlay {
     /// Opens the page of the chosen message.
     static func inspect(in model: inout Model) {
         guard let number = model.moment.chosenMessage else { return model.say("no message is chosen") }
-        let index = model.run.chronicle.timeline.lastIndex { $0.isSending(of: number) }
+        let index = model.run.derived.timeline.lastIndex { $0.isSending(of: number) }
         model.overlays.open(.message(number, sentAt: index))
     }
 

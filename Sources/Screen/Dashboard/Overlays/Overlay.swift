@@ -1,8 +1,8 @@
 import Canvas
-import Lessons
 import DashboardState
-import RaftCore
 import Drawing
+import Lessons
+import RaftCore
 
 /// Something that opens over the cluster and gets the input first: the prompt, a list, a choice or a page.
 ///

@@ -1,11 +1,11 @@
 import Canvas
 import ClusterControl
+import DashboardState
+import Drawing
 import Explanations
 import Lessons
-import DashboardState
 import RaftCore
 import RaftEvents
-import Drawing
 
 // The keys of all pages, the letters of some, and the links on their lines.
 
@@ -58,7 +58,7 @@ extension PageOverlay {
     }
 
     func follow(_ link: Page.Link?, in model: inout Model) {
-        let timeline = model.run.chronicle.timeline
+        let timeline = model.run.derived.timeline
         switch link {
         case .open(let page): model.overlays.open(page)
         case .inspect(let number):

@@ -1,8 +1,8 @@
 import Canvas
-import TextColumns
 import DashboardState
 import Drawing
 import RaftEvents
+import TextColumns
 
 /// A page over the cluster, with its selected line.
 final class PageOverlay: Overlay {
@@ -32,11 +32,11 @@ final class PageOverlay: Overlay {
     }
 
     /// Returns the page's frame. It leaves the rows above it to the nodes, if all of them fit there.
-    private func frame(at moment: Moment, below header: Canvas?) -> Frame {
+    private func frame(at moment: Moment, below header: Canvas?) -> ViewFrame {
         let layout = layout(at: moment)
         let width = moment.size.columns - 2
         let lines = layout.lines.enumerated().flatMap { index, line in
-            rows(of: line, columns: width + 1).map { Frame.Line($0, item: index, isHeading: line.isHeading) }
+            rows(of: line, columns: width + 1).map { ViewFrame.Line($0, item: index, isHeading: line.isHeading) }
         }
         var footnote: [StyledText] = []
         if layout.lines.contains(where: { $0.detail != nil }) {
@@ -48,7 +48,7 @@ final class PageOverlay: Overlay {
         let free = area.size.rows - max(1 + lines.count + footnote.count, area.size.rows / 2)
         let showsNodes = header == nil && !moment.size.isUpright && moment.lens?.hidesCluster != true
         if showsNodes, free > moment.clusterState.nodes.count { _ = area.takeTop(free) }
-        var frame = Frame(moment, title: page.title(at: moment), in: area)
+        var frame = ViewFrame(moment, title: page.title(at: moment), in: area)
         frame.lines = lines
         frame.chosen = layout.cursor.index
         frame.footnote = footnote

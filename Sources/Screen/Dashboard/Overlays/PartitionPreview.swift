@@ -1,11 +1,11 @@
 import Canvas
 import ClusterControl
 import DashboardState
-import ScreenContent
+import Drawing
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Script
-import Drawing
 
 /// The preview of a partition, in which nodes can be moved across the wall.
 final class PartitionPreview: Overlay {

@@ -1,6 +1,6 @@
 import Canvas
-import Lessons
 import DashboardState
+import Lessons
 import RaftEvents
 import Script
 

@@ -1,8 +1,8 @@
 import Canvas
-import TextColumns
-import Lessons
 import DashboardState
 import Drawing
+import Lessons
+import TextColumns
 
 /// The list of frequent questions, which typing filters. Enter plays the chosen answer.
 final class QuestionList: Overlay {
@@ -21,7 +21,7 @@ final class QuestionList: Overlay {
     }
 
     func actions(at moment: Moment) -> [Action] {
-        let page = Frame.height(at: moment) - 1
+        let page = ViewFrame.height(at: moment) - 1
         return [
             Action(.close) { $0.overlays.pop() }.closing(),
             Action(.up) { self.scroll(by: -1, in: &$0) },
@@ -49,13 +49,13 @@ final class QuestionList: Overlay {
             by: QuestionList(filter, chosen: ListCursor(chosen, of: questions.count).moved(by: step)))
     }
 
-    private func frame(at moment: Moment) -> Frame {
-        var frame = Frame(moment, title: "Questions: type a word")
+    private func frame(at moment: Moment) -> ViewFrame {
+        var frame = ViewFrame(moment, title: "Questions: type a word")
         let indent = 4
         frame.lines = questions.enumerated().flatMap { index, question in
             Glyph.wrapped(question.text, columns: frame.width - indent).enumerated().map { row, text in
                 let number = (row == 0 ? "\(question.number)" : "").padded(to: indent)
-                return Frame.Line([(number, .faint), (text, .plain)], item: index)
+                return ViewFrame.Line([(number, .faint), (text, .plain)], item: index)
             }
         }
         frame.chosen = chosen

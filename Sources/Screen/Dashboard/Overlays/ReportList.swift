@@ -1,7 +1,7 @@
 import Canvas
-import TextColumns
 import DashboardState
 import Drawing
+import TextColumns
 
 /// The result of a test or of the course. Enter starts the selected suggestion.
 final class ReportList: Overlay {
@@ -52,14 +52,14 @@ final class ReportList: Overlay {
         model.overlays.replaceTop(by: ReportList(report, chosen: cursor.moved(by: step)))
     }
 
-    private func frame(at moment: Moment) -> Frame {
-        var frame = Frame(moment, title: report.title)
-        func wrapped(_ text: String, indent: String = "", _ style: Style, of suggestion: Int?) -> [Frame.Line] {
+    private func frame(at moment: Moment) -> ViewFrame {
+        var frame = ViewFrame(moment, title: report.title)
+        func wrapped(_ text: String, indent: String = "", _ style: Style, of suggestion: Int?) -> [ViewFrame.Line] {
             Glyph.wrapped(text, columns: frame.width - indent.count).map {
-                Frame.Line([(indent + $0, style)], item: suggestion)
+                ViewFrame.Line([(indent + $0, style)], item: suggestion)
             }
         }
-        var lines = wrapped(report.summary, .plain.bold, of: nil) + [Frame.Line([])]
+        var lines = wrapped(report.summary, .plain.bold, of: nil) + [ViewFrame.Line([])]
         for (index, suggestion) in report.suggestions.enumerated() {
             lines += wrapped(suggestion.text, .plain.bold, of: index)
             lines += suggestion.reasons.flatMap { wrapped($0, indent: "  ", .plain, of: index) }

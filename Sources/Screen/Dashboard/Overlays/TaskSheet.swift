@@ -1,10 +1,10 @@
 import Canvas
-import TextColumns
 import ClusterControl
 import DashboardState
 import Drawing
 import RaftEvents
 import Script
+import TextColumns
 
 /// A task's text, the way to play it, and the hints that the student has asked for.
 final class TaskSheet: Overlay {
@@ -19,8 +19,8 @@ final class TaskSheet: Overlay {
         election. The other keys are listed below the nodes. You needn't wait for a move's animation.
         """
 
-    private func frame(at moment: Moment) -> Frame {
-        var frame = Frame(moment, title: moment.activity.task?.heading ?? "")
+    private func frame(at moment: Moment) -> ViewFrame {
+        var frame = ViewFrame(moment, title: moment.activity.task?.heading ?? "")
         guard let task = moment.activity.task else { return frame }
         let hints = moment.hintsOfTask.map { ("Hint: " + $0, Style.plain.bold) }
         let trouble = task.hasTrouble ? [(moment.verdictOnTask ?? "", Style.fault)] : []
@@ -29,7 +29,7 @@ final class TaskSheet: Overlay {
             Glyph.wrapped(text, columns: frame.width).map { [($0, style)] as StyledText }
         }
         let goals = GoalsView(moment).lines(ofGoalsOf: task, sharesLines: false)
-        frame.lines = ([goals] + paragraphs).filter { !$0.isEmpty }.joined(separator: [[]]).map { Frame.Line($0) }
+        frame.lines = ([goals] + paragraphs).filter { !$0.isEmpty }.joined(separator: [[]]).map { ViewFrame.Line($0) }
         frame.scrolling = .from(line: top)
         return frame
     }

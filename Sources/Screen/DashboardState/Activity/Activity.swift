@@ -7,14 +7,14 @@ package enum Activity: Sendable {
     case trace
     /// Commands become lines of a student's script, and the screen shows the cluster at that script's end.
     case task(TaskState)
-    case script(Presentation)
+    case script(ActiveLesson)
 
     package var isFreeUse: Bool { if case .freeUse = self { true } else { false } }
     package var isTrace: Bool { if case .trace = self { true } else { false } }
     package var isTask: Bool { if case .task = self { true } else { false } }
     package var isScript: Bool { if case .script = self { true } else { false } }
     package var task: TaskState? { if case .task(let task) = self { task } else { nil } }
-    package var presentation: Presentation? { if case .script(let presentation) = self { presentation } else { nil } }
+    package var activeLesson: ActiveLesson? { if case .script(let activeLesson) = self { activeLesson } else { nil } }
 
     /// True for a task between two moves. Its clock stands still.
     package var isBetweenMoves: Bool { task.map { $0.progress.phase != .moving } ?? false }
@@ -23,10 +23,10 @@ package enum Activity: Sendable {
     package var takesOwnCommands: Bool { isFreeUse || isTask }
 
     /// False if the only accepted input is that which leaves the activity.
-    package var acceptsInput: Bool { presentation?.subject.isRestoring != true }
+    package var acceptsInput: Bool { activeLesson?.subject.isRestoring != true }
 
     /// True if the cluster on the screen is the user's own work, which `--resume` and a reload bring back.
-    package var savesCluster: Bool { isFreeUse || isTrace || presentation?.typed != nil }
+    package var savesCluster: Bool { isFreeUse || isTrace || activeLesson?.typed != nil }
 
     /// The place to which leaving an activity leads.
     package enum Exit: Hashable, Sendable {
@@ -42,15 +42,15 @@ package enum Activity: Sendable {
 
 extension Run {
     /// The state of the script on the screen, for the many views that show a part of it.
-    package var presentation: Presentation? {
-        get { activity.presentation }
+    package var activeLesson: ActiveLesson? {
+        get { activity.activeLesson }
         set { if let newValue { activity = .script(newValue) } }
     }
 }
 
 extension Moment {
     package var exit: Activity.Exit {
-        switch (presentation?.subject, plan.origin) {
+        switch (activeLesson?.subject, plan.origin) {
         case _ where run.isWhatIf: .suspended(.real)
         case _ where activity.isTask: hasOwnCluster ? .suspended(.own) : .newCluster
         case (nil, _), (.restoring, _): .quit

@@ -3,7 +3,7 @@ package struct Classroom: Sendable {
     @Indirect package var plan: LecturePlan = LecturePlan()
     /// The state of the audience's web page; `nil` while it is closed.
     package var audience: AudienceStatus?
-    package var shelf: Shelf = Shelf()
+    package var suspendedRuns: SuspendedRuns = SuspendedRuns()
     /// The highest number of a cluster so far.
     private var clusterCount: Int = 0
 

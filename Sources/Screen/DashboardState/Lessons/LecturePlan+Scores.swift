@@ -30,11 +30,11 @@ extension LecturePlan {
     }
 
     /// Returns the start at which a script really begins. A test that was left in the middle continues at its question.
-    package func continuing(_ start: Start, of script: Script) -> Start {
-        guard start == Start(start.subject), let test = start.subject.name.flatMap(test(named:)),
+    package func continuing(_ start: ActivityStart, of script: Script) -> ActivityStart {
+        guard start == ActivityStart(start.subject), let test = start.subject.name.flatMap(test(named:)),
             let question = openQuestion(in: test), question > 1
         else { return start }
-        return Start(start.subject, step: script.step(ofQuestion: question))
+        return ActivityStart(start.subject, step: script.step(ofQuestion: question))
     }
 
     /// Returns the best score among the attempts that have got to a test's end; `nil` without one.

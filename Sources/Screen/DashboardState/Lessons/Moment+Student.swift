@@ -1,5 +1,5 @@
-import ScreenContent
 import RaftCore
+import ScreenContent
 import Script
 
 // What a lesson asks of a student who takes it alone.
@@ -11,9 +11,9 @@ extension Moment {
     /// The move with which the student continues from the step on the screen; `nil` if it has none, or if the cluster has left
     /// the story.
     package var move: Move? {
-        guard isForStudent, !isAsking, let presentation, !presentation.isPreparing else { return nil }
-        let isReady = !presentation.isAtLatest || presentation.isPresenting && !presentation.isOffCourse
-        return isReady ? presentation.moves[presentation.step] : nil
+        guard isForStudent, !isAsking, let activeLesson, !activeLesson.isPreparing else { return nil }
+        let isReady = !activeLesson.isAtLatest || activeLesson.isPresenting && !activeLesson.isOffCourse
+        return isReady ? activeLesson.moves[activeLesson.step] : nil
     }
 
     /// The keys that make that move. The first selects its node, if the student has selected another.
@@ -25,8 +25,8 @@ extension Moment {
 
     /// The node that the step on the screen selects.
     package var nodeOfStep: NodeID? {
-        guard let presentation else { return nil }
-        return presentation.ownNode ?? (isForStudent ? presentation.moves[presentation.step]?.node : nil)
+        guard let activeLesson else { return nil }
+        return activeLesson.ownNode ?? (isForStudent ? activeLesson.moves[activeLesson.step]?.node : nil)
     }
 
     /// True if Enter continues, because the student has chosen nothing that it could open.
@@ -36,17 +36,17 @@ extension Moment {
         let hasChosen =
             lens == nil ? viewport.focus != .cluster || viewport.isOnMessages : viewport.hasChosenFutures
         guard isForStudent, !hasChosen, !run.showsNodeActions else { return false }
-        return activity.task?.isOver ?? (presentation?.isSilent == false)
+        return activity.task?.isOver ?? (activeLesson?.isSilent == false)
     }
 
     /// Says that the picture is no longer the step's, and how to get that back; `nil` if it still is.
     package var wayBackToStep: String? {
-        guard let presentation, !presentation.isSilent, presentation.isAtLatest else { return nil }
-        guard presentation.isOffCourse else {
+        guard let activeLesson, !activeLesson.isSilent, activeLesson.isAtLatest else { return nil }
+        guard activeLesson.isOffCourse else {
             let way = display.hasButtons ? "Next" : recipe(for: .present).words
             return run.isStoppedInPast ? "The picture shows an earlier moment. \(way) returns to this step." : nil
         }
-        let deed = presentation.interference == .changed ? "You changed the cluster." : "You let time pass."
+        let deed = activeLesson.interference == .changed ? "You changed the cluster." : "You let time pass."
         guard !display.hasButtons else { return "\(deed) The lesson continues on a fresh cluster." }
         return "\(deed) \(recipe(for: .restoredStep).words) restores this step, and \(keyOfNext) goes on."
     }

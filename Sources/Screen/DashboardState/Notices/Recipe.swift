@@ -1,6 +1,6 @@
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Script
 
 /// The input that leads from the present screen to a goal that a hint promises.

@@ -1,8 +1,8 @@
 import KeyValue
-import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents
+import ScreenContent
 
 /// The commands of the console with their answers, and the user's calls from elsewhere.
 package struct ConsoleLog: Sendable {
@@ -111,16 +111,16 @@ package struct ConsoleLog: Sendable {
 
     package mutating func endAnswer() { isAnswering = false }
 
-    /// Completes the entry of a call, and moves it to the end, where it is in sight. `chronicle` must include the answer.
-    mutating func apply(_ answer: ClientReturn, _ chronicle: Chronicle, _ names: NodeNames) {
+    /// Completes the entry of a call, and moves it to the end, where it is in sight. `derived` must include the answer.
+    mutating func apply(_ answer: ClientReturn, _ derived: DerivedState, _ names: NodeNames) {
         guard let index = entries.lastIndex(where: { $0.openCall == answer.call }) else { return }
-        let isStale = chronicle.auditedState.audit.clients.staleRead == answer.call
-        let report = CallReport(answer, chronicle.auditedState.clusterState, chronicle.recent, isStale: isStale)
+        let isStale = derived.auditedState.audit.clients.staleRead == answer.call
+        let report = CallReport(answer, derived.auditedState.clusterState, derived.recent, isStale: isStale)
         let rest = report.result.dropFirst(ConsoleLog.resultMax).count
         entries[index].result =
             String(report.result.prefix(ConsoleLog.resultMax)) + (rest > 0 ? " … and \(rest) more letters" : "")
         if answer.result.isRedirect { entries[index].result = names.put(into: report.result) }
-        let overlap = CallReport.overlap(of: answer, chronicle.recent) ?? ""
+        let overlap = CallReport.overlap(of: answer, derived.recent) ?? ""
         entries[index].detail = (isStale ? "STALE, " : "") + names.put(into: report.detail, keeping: [overlap])
         entries[index].isTrouble = isStale || !answer.result.isOK && !answer.result.isRedirect
         entries[index].openCall = nil
@@ -154,7 +154,7 @@ extension Run {
     package var consoleEntries: [ConsoleLog.Entry] {
         console.entries.map { entry in
             guard let call = entry.openCall else { return entry }
-            let report = CallReport(waiting: call, present, chronicle.recent)
+            let report = CallReport(waiting: call, present, derived.recent)
             var entry = entry
             entry.result = report.result
             entry.detail = spokenNames.put(into: report.detail)

@@ -1,7 +1,7 @@
 import KeyValue
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 
 /// A copy of a large store's keys in one block of memory, for the enlarged Store.
 ///

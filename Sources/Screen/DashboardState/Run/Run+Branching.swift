@@ -1,9 +1,9 @@
 import ClusterControl
 import KeyValue
-import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents
+import ScreenContent
 import ScriptPlayer
 
 // Acting in the past. Simulated nodes return to the moment on the screen. Real nodes can't, so they are set aside, and a
@@ -17,9 +17,9 @@ extension Run {
     /// Goes back past a command at the moment on the screen. The picture doesn't show its effect yet, so a branch must
     /// not have that effect.
     package mutating func goBeforeUnseenCommand() {
-        guard let shown = past, shown.index > chronicle.firstIndex, case .command = chronicle.timeline[shown.index].kind
+        guard let shown = past, shown.index > derived.firstIndex, case .command = derived.timeline[shown.index].kind
         else { return }
-        past = chronicle.timeline.moment(after: shown.index - 1)
+        past = derived.timeline.moment(after: shown.index - 1)
         past?.now = shown.now
     }
 
@@ -27,18 +27,18 @@ extension Run {
     package mutating func branch(startsWhatIf: Bool) {
         guard let moment = past else { return }
         if startsWhatIf || showsRealPast { whatIfStart = moment }
-        presentationEnd = min(presentationEnd, moment.index + 1)
+        lessonEnd = min(lessonEnd, moment.index + 1)
         scriptedEnd = min(scriptedEnd, moment.index + 1)
         openCommands = OpenCommands()
         past = nil
         pace = Pace()
-        pace.follow(chronicle.rewind(to: moment, isInLesson: activity.isScript))
-        pace.begin(with: chronicle.narrator.history)
+        pace.follow(derived.rewind(to: moment, isInLesson: activity.isScript))
+        pace.begin(with: derived.historyBuilder.history)
         presentNow = moment.now
         staleReads = staleReads.filter { $0.sequence <= present.sequence }
         reportedFindings = audit.findings.count
         unseenSkip = unseenSkip.flatMap { $0 <= moment.index ? $0 : nil }
-        presentation?.state.apply(.interfered(.touched))
+        activeLesson?.state.apply(.interfered(.touched))
         isUsed = true
         reopenCalls()
     }
@@ -70,7 +70,7 @@ extension Moment {
 
     /// True if a command in the past plays the lesson's step again on new nodes.
     package var repeatsStepInPast: Bool {
-        presentation.map { $0.typed == nil || $0.phase != .passed } ?? false
+        activeLesson.map { $0.typed == nil || $0.phase != .passed } ?? false
     }
 
     /// True if the screen shows an earlier moment from which a command can continue.

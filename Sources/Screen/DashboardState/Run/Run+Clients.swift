@@ -1,13 +1,13 @@
 import Basics
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 
 // The pane Clients: when it appears, and its way into the past.
 
 extension Run {
     /// True while a load or HTTP clients run in the present.
-    package var hasTraffic: Bool { chronicle.recent.demand.hasTraffic(at: presentNow) }
+    package var hasTraffic: Bool { derived.recent.demand.hasTraffic(at: presentNow) }
 
     /// HTTP traffic that ends sooner leaves nothing to discuss, unless it has met a fault.
     private static let briefTrafficMax = Interval.seconds(10)
@@ -15,11 +15,11 @@ extension Run {
     /// Opens the pane when traffic begins. It stays after the traffic, so that a class can discuss it. In a lesson, only
     /// the lesson's own traffic opens it.
     package mutating func followTraffic() {
-        let hasTraffic = chronicle.recent.demand.hasLastingTraffic(at: presentNow)
+        let hasTraffic = derived.recent.demand.hasLastingTraffic(at: presentNow)
         guard hasTraffic != hadTraffic else { return }
         hadTraffic = hasTraffic
         guard hasTraffic else { return closeChartAfterBriefTraffic() }
-        let isWanted = presentation.map { $0.isSilent || $0.showsClients } ?? !activity.isTask
+        let isWanted = activeLesson.map { $0.isSilent || $0.showsClients } ?? !activity.isTask
         guard isWanted, !viewport.showsClients else { return }
         viewport.showClients(true)
         chartOpenedByHTTP = present.load == nil ? presentNow : nil
@@ -45,10 +45,10 @@ extension Run {
     /// The times of the faults, repairs and outages that are still kept, in ascending order. An outage that begins with a
     /// fault has no time of its own.
     private var incidents: [Instant] {
-        guard let first = chronicle.firstMoment else { return [] }
-        let marks = chronicle.service.marks(since: first).map { $0.at }
-        let open = chronicle.recent.demand.outage(at: presentNow).map { [$0] } ?? []
-        let starts = (chronicle.service.outages(since: first) + open).map { $0.start }.filter { start in
+        guard let first = derived.firstMoment else { return [] }
+        let marks = derived.service.marks(since: first).map { $0.at }
+        let open = derived.recent.demand.outage(at: presentNow).map { [$0] } ?? []
+        let starts = (derived.service.outages(since: first) + open).map { $0.start }.filter { start in
             start >= first && !marks.contains { abs(($0 - start).seconds) < ServiceLog.slotLength.seconds }
         }
         return (marks + starts).sorted()
@@ -56,14 +56,14 @@ extension Run {
 
     /// Shows the cluster just after a time. Returns false if that moment is no longer kept.
     package mutating func showMoment(at time: Instant) -> Bool {
-        guard let first = chronicle.firstMoment, time >= first || chronicle.timeline.startIndex == 0 else {
+        guard let first = derived.firstMoment, time >= first || derived.timeline.startIndex == 0 else {
             return false
         }
         guard time <= presentNow else {
             returnToPresent()
             return true
         }
-        let timeline = chronicle.timeline
+        let timeline = derived.timeline
         let end = min(presentNow, time + Run.settling)
         showMoment(after: timeline.indices.partitionPoint { timeline[$0].at > end } - 1)
         let shown = max(now, end)

@@ -1,5 +1,5 @@
-import ScreenContent
 import RaftEvents
+import ScreenContent
 import Script
 
 // The open lens, and the way from one decision to the next in the lens of the checks.
@@ -15,11 +15,11 @@ extension Run {
 
     /// Opens the view of a lesson's step, and keeps the diagram's log only while a view needs it. Call this after each update.
     package mutating func updateLens() {
-        viewport.follow(presentation?.lens, at: presentation?.step)
+        viewport.follow(activeLesson?.lens, at: activeLesson?.step)
         if past == nil { viewport.chosenDecision = nil }
         switch viewport.lens {
-        case .time, .checks: chronicle.updateDiagramLog(around: shownIndex)
-        case .view, .futures, nil: chronicle.discardDiagramLog()
+        case .time, .checks: derived.updateDiagramLog(around: shownIndex)
+        case .view, .futures, nil: derived.discardDiagramLog()
         }
     }
 
@@ -40,9 +40,9 @@ extension Run {
     /// Returns the checks to which the event at `index` belongs.
     package func checks(at index: Int) -> Checks? {
         // The present has forgotten the rules of a cluster that was reset.
-        let rules = (index <= shownIndex ? shownRecent : chronicle.recent).rules
+        let rules = (index <= shownIndex ? shownRecent : derived.recent).rules
         return Checks(
-            at: index, in: chronicle.timeline.window, showsDecisions: present.shows(.decisions),
+            at: index, in: derived.timeline.window, showsDecisions: present.shows(.decisions),
             rulesOff: rules.off(at: index))
     }
 
@@ -67,14 +67,14 @@ extension Run {
 
     package mutating func goToLaterDecision() {
         let index = shownIndex
-        guard let later = firstChecks(among: chronicle.diagramLog?.decisions.drop { $0.index <= index } ?? []) else {
+        guard let later = firstChecks(among: derived.diagramLog?.decisions.drop { $0.index <= index } ?? []) else {
             return returnToPresent()
         }
         showMoment(after: later.indices.upperBound - 1)
     }
 
     private func latestChecks(before end: Int) -> Checks? {
-        firstChecks(among: (chronicle.diagramLog?.decisions ?? []).reversed().drop { $0.index >= end })
+        firstChecks(among: (derived.diagramLog?.decisions ?? []).reversed().drop { $0.index >= end })
     }
 
     /// Returns the first checks that the view has, which may keep to one node.

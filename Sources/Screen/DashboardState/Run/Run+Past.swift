@@ -1,9 +1,9 @@
 import Basics
 import ClusterControl
-import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents
+import ScreenContent
 import ScriptPlayer
 
 // Looking back: the screen shows an earlier moment, while the cluster itself continues.
@@ -17,7 +17,7 @@ extension Run {
     /// The events as lines: up to the moment on the screen, and matching the filter. While a lesson's question
     /// is open, events since the previous step are hidden, because they would reveal the answer.
     package var shownLines: ArraySlice<EventLog.Line> {
-        chronicle.log.lines(matching: viewport.filter, upTo: past?.index ?? presentation?.indexBeforeQuestion ?? .max)
+        derived.log.lines(matching: viewport.filter, upTo: past?.index ?? activeLesson?.indexBeforeQuestion ?? .max)
     }
 
     /// The same without the lines below the pane, if it is scrolled back.
@@ -28,15 +28,15 @@ extension Run {
 
     /// The timeline indices of the events in the details.
     private var listedEvents: [Int] {
-        let lines = chronicle.log.lines(matching: viewport.filter, upTo: .max)
-        let ofLines = lines.filter { !$0.isAside && $0.index >= chronicle.timeline.startIndex }.map { $0.index }
+        let lines = derived.log.lines(matching: viewport.filter, upTo: .max)
+        let ofLines = lines.filter { !$0.isAside && $0.index >= derived.timeline.startIndex }.map { $0.index }
         return Set(ofLines + stopsOfLoad).sorted()
     }
 
     /// The timeline indices at which the turns end that have changed the picture.
     private var changingTurns: [Int] {
-        let timeline = chronicle.timeline
-        var ends = [chronicle.firstIndex]
+        let timeline = derived.timeline
+        var ends = [derived.firstIndex]
         let changes = timeline.changes
         // Under traffic, there are too many changes to look at all of them for each key.
         let place = changes.indices.partitionPoint { changes[$0] > shownIndex }
@@ -63,9 +63,9 @@ extension Run {
     /// A load's events have no lines, so Left and Right stop at the nearby events that add entries to a log.
     private var stopsOfLoad: [Int] {
         guard clusterState.load != nil, viewport.filter.isEmpty else { return [] }
-        let nearby = chronicle.timeline.indices.clamped(to: shownIndex - Run.reach..<shownIndex + Run.reach)
+        let nearby = derived.timeline.indices.clamped(to: shownIndex - Run.reach..<shownIndex + Run.reach)
         return nearby.filter {
-            if case .node(_, _, .raft(.appended)) = chronicle.timeline[$0].kind { true } else { false }
+            if case .node(_, _, .raft(.appended)) = derived.timeline[$0].kind { true } else { false }
         }
     }
 
@@ -79,9 +79,9 @@ extension Run {
         let here = past?.index ?? (viewport.filter.isEmpty ? stops.last ?? 0 : .max)
         let earlier = stops.prefix { $0 < here }
         // An idle cluster may have no line among all the events that are kept.
-        let isFirstStopGone = chronicle.timeline.startIndex > 0 && viewport.filter.isEmpty
-        if earlier.isEmpty, isFirstStopGone, shownIndex > chronicle.firstIndex {
-            showEvent(at: chronicle.firstIndex)
+        let isFirstStopGone = derived.timeline.startIndex > 0 && viewport.filter.isEmpty
+        if earlier.isEmpty, isFirstStopGone, shownIndex > derived.firstIndex {
+            showEvent(at: derived.firstIndex)
             return nil
         }
         guard !earlier.isEmpty else { return sentenceAtBeginning }
@@ -92,7 +92,7 @@ extension Run {
     /// The reason why the past ends at its first moment.
     package var sentenceAtBeginning: String {
         let hasDropped =
-            chronicle.log.lines.first?.index ?? 0 > chronicle.firstIndex || chronicle.timeline.startIndex > 0
+            derived.log.lines.first?.index ?? 0 > derived.firstIndex || derived.timeline.startIndex > 0
         return hasDropped ? "earlier events are no longer kept" : "this is the first event"
     }
 
@@ -110,16 +110,16 @@ extension Run {
     }
 
     /// Goes back to the moment of the history's previous step. Returns false if there is none.
-    package mutating func goToEarlierStep(by stride: Stops.Stride = .steps) -> Bool {
-        let stop = chronicle.stops.stop(before: past?.index ?? .max, by: stride, in: chronicle.timeline.window)
+    package mutating func goToEarlierStep(by stride: HistoryStops.StopKind = .steps) -> Bool {
+        let stop = derived.stops.stop(before: past?.index ?? .max, by: stride, in: derived.timeline.window)
         if let stop { show(stop) }
         return stop != nil
     }
 
     /// Goes to the moment of its next step, or else to the present.
-    package mutating func goToLaterStep(by stride: Stops.Stride = .steps) {
+    package mutating func goToLaterStep(by stride: HistoryStops.StopKind = .steps) {
         guard let past else { return }
-        guard let stop = chronicle.stops.stop(after: past.index, by: stride, in: chronicle.timeline.window) else {
+        guard let stop = derived.stops.stop(after: past.index, by: stride, in: derived.timeline.window) else {
             return returnToPresent()
         }
         show(stop)
@@ -127,12 +127,12 @@ extension Run {
 
     /// Shows the moment of the history's line whose event has this index. Returns false if that event is gone.
     package mutating func showLine(at index: Int) -> Bool {
-        let stop = chronicle.stops.stop(ofLineAt: index, in: chronicle.timeline.window)
+        let stop = derived.stops.stop(ofLineAt: index, in: derived.timeline.window)
         if let stop { show(stop) }
         return stop != nil
     }
 
-    private mutating func show(_ stop: Stops.Stop) {
+    private mutating func show(_ stop: HistoryStops.Stop) {
         showMoment(after: stop.index)
         let time = max(now, stop.at)
         past?.now = time
@@ -140,14 +140,14 @@ extension Run {
 
     /// Shows the moment after the event at `index`, or after the first event that is kept.
     package mutating func showMoment(after index: Int) {
-        guard !chronicle.timeline.isEmpty else { return }
-        let index = min(max(index, chronicle.firstIndex), chronicle.timeline.endIndex - 1)
+        guard !derived.timeline.isEmpty else { return }
+        let index = min(max(index, derived.firstIndex), derived.timeline.endIndex - 1)
         if past == nil {
             // The last answer belongs to the present.
             notice = Notice("")
             noteDeparture()
         }
-        past = chronicle.timeline.moment(after: index)
+        past = derived.timeline.moment(after: index)
         viewport.followHistory()
         viewport.selectExisting(among: clusterState.nodes)
     }
@@ -155,7 +155,7 @@ extension Run {
     package mutating func returnToPresent() {
         past = nil
         viewport.followHistory()
-        presentation?.turnToLatest()
+        activeLesson?.turnToLatest()
         viewport.selectExisting(among: clusterState.nodes)
     }
 

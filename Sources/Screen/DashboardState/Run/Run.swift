@@ -2,10 +2,10 @@ import ClusterControl
 import Futures
 import KeyValue
 import Lessons
-import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Script
 import ScriptPlayer
 
@@ -17,7 +17,7 @@ package struct Run: Sendable {
     package var speedOverride: SpeedOverride?
     package var faultControl: FaultControl = FaultControl()
     /// Everything that is derived from the cluster's events.
-    @Indirect package var chronicle: Chronicle = Chronicle()
+    @Indirect package var derived: DerivedState = DerivedState()
     /// The number of the audit's findings that were already reported to the user.
     package var reportedFindings: Int = 0
     /// The first and the latest reads that have returned old values, each with the number of its answer's event.
@@ -29,7 +29,7 @@ package struct Run: Sendable {
     @Indirect package var pace: Pace = Pace()
 
     /// The earlier moment that the screen shows; `nil` while it shows the present.
-    @Indirect package var past: Past?
+    @Indirect package var past: PastMoment?
     /// The moment at which the user has left the present. Playing the past ends there.
     var departure: (index: Int, now: Instant) = (0, .zero)
     /// The rate that the user has chosen for playing the past; `nil` if it is that of the present.
@@ -37,13 +37,13 @@ package struct Run: Sendable {
     /// The timeline index of the moment that the cluster was last asked to keep.
     package var heldIndex: Int?
     /// The moment from which simulated nodes have continued instead of the real ones; `nil` outside a what-if.
-    @Indirect package var whatIfStart: Past?
+    @Indirect package var whatIfStart: PastMoment?
     /// The focus, the selected node and the scroll positions of the panes.
     package var viewport: Viewport = Viewport()
     @Indirect package internal(set) var keyCopy: KeyCopy?
     /// Whether a node was selected by the last key or click, so that its actions are offered.
     package var showsNodeActions: Bool = false
-    package var glide: Glide = Glide()
+    package var cardMovement: CardMovement = CardMovement()
     /// The message to the user, shown below the panes.
     package var notice: Notice = Notice("")
     /// The client command that was typed last, and the number of its call; `nil` once it has its result.
@@ -60,7 +60,7 @@ package struct Run: Sendable {
     /// True once the user has released timers by a command. The dashboard releases those of a lesson by itself.
     package var hasFreedTimers: Bool = false
     /// True while the script gives all commands.
-    var isUnderScript: Bool { presentation.map { $0.interference < .timePassed && !isUsed && !$0.isSilent } ?? false }
+    var isUnderScript: Bool { activeLesson.map { $0.interference < .timePassed && !isUsed && !$0.isSilent } ?? false }
 
     /// True if the user or a client has changed the cluster outside a lesson.
     package var isUsed: Bool = false
@@ -80,7 +80,7 @@ package struct Run: Sendable {
     @Indirect package var ended: EndedLesson?
     /// The timeline index at which the latest lesson ended. Earlier events belong to a cluster with the lesson's faults
     /// and settings.
-    package var presentationEnd: Int = 0
+    package var lessonEnd: Int = 0
 
     package init(_ traits: ClusterTraits = ClusterTraits(), number: Int = 0) {
         self.traits = traits
@@ -92,11 +92,11 @@ package struct Run: Sendable {
     package var limits: [Capability: String] { traits.limits }
 
     /// The cluster's current state, and the audit of its events.
-    package var auditedState: AuditedState { chronicle.auditedState }
+    package var auditedState: AuditedState { derived.auditedState }
     /// The cluster's current state.
-    package var present: ClusterState { chronicle.auditedState.clusterState }
+    package var present: ClusterState { derived.auditedState.clusterState }
     /// The look of the typed board with which the nodes have started.
-    package var look: BoardLook? { chronicle.transcript.origin.look }
+    package var look: BoardLook? { derived.transcript.origin.look }
     /// The user's names for the nodes.
     package var names: [NodeID: String] { look?.nodeNames ?? [:] }
     package var spokenNames: NodeNames { NodeNames(names) }
@@ -105,26 +105,26 @@ package struct Run: Sendable {
     /// Returns the user's name for a node, or else its number as in `n2`.
     package func name(of node: NodeID) -> String { spokenNames.put(into: "\(node)") }
     /// The timeline index at which the script that has set up a typed board had ended.
-    package var prologueEnd: Int { chronicle.prologueEnd }
+    package var prologueEnd: Int { derived.prologueEnd }
 
     /// The audit of Raft's safety properties and of the clients' results.
-    package var audit: Audit { chronicle.auditedState.audit }
+    package var audit: Audit { derived.auditedState.audit }
 
     /// The cluster's state at the moment on the screen.
     package var clusterState: ClusterState { past?.clusterState ?? present }
     /// The audit of the cluster on the screen, which a reset may have ended since. It includes later findings.
-    package var shownAudit: Audit { past.map { chronicle.audit(at: $0.index) } ?? chronicle.wholeAudit }
+    package var shownAudit: Audit { past.map { derived.audit(at: $0.index) } ?? derived.wholeAudit }
     /// The clients' calls at the moment on the screen.
-    package var shownCalls: CallHistory { past?.calls ?? chronicle.calls }
-    package var shownRecent: RecentEvents { past?.recent ?? chronicle.recent }
-    package var shownHistory: History { (past?.narrator ?? chronicle.narrator).history }
+    package var shownCalls: CallHistory { past?.calls ?? derived.calls }
+    package var shownRecent: RecentEvents { past?.recent ?? derived.recent }
+    package var shownHistory: History { (past?.historyBuilder ?? derived.historyBuilder).history }
     /// The cluster's time at the moment on the screen.
     package var now: Instant { past?.now ?? presentNow }
     /// True if nothing moves on the screen.
     package var isStill: Bool { past == nil ? present.rate == 0 || activity.isBetweenMoves : !isPlaying }
 
     /// The timeline index of the last event at the moment on the screen.
-    package var shownIndex: Int { past?.index ?? chronicle.timeline.endIndex - 1 }
+    package var shownIndex: Int { past?.index ?? derived.timeline.endIndex - 1 }
 
     /// True if the user has written to this cluster, or its disks had more than traffic at the start.
     package var hasData: Bool {
@@ -133,7 +133,7 @@ package struct Run: Sendable {
 
     /// The last entry that is committed in the cluster; `nil` if no log has it any more.
     package var lastCommitted: LogPosition? {
-        let index = chronicle.recent.committed(in: present)
+        let index = derived.recent.committed(in: present)
         let newest = present.nodes.max { $0.log.end < $1.log.end }
         return newest?.log.term(at: index).map { LogPosition(term: $0, index: index) }
     }
@@ -149,12 +149,12 @@ package struct Run: Sendable {
     /// Returns the script that repeats this run.
     package func savedScript(for path: String = "Your cluster", savedAt time: String, isPinned: Bool = false) -> String
     {
-        chronicle.transcript.text(for: path, savedAt: time, endingIn: chronicle.auditedState, isPinned: isPinned)
+        derived.transcript.text(for: path, savedAt: time, endingIn: derived.auditedState, isPinned: isPinned)
     }
 
     /// Returns the script with which `--resume` and a reload continue this run.
     package func scriptToResume(savedAt time: String) -> String {
-        chronicle.transcript.textToResume(for: "Your cluster", savedAt: time, endingIn: chronicle.auditedState)
+        derived.transcript.textToResume(for: "Your cluster", savedAt: time, endingIn: derived.auditedState)
     }
 
     /// Takes over what the user keeps after a reset or a change of size: the console, the panes, and the way back to a
@@ -170,15 +170,15 @@ package struct Run: Sendable {
 
     /// The value of ``ended`` once the script on the screen is closed.
     package var endedAfterClosing: EndedLesson? {
-        guard let presentation, !presentation.isSilent else { return ended }
-        return EndedLesson(presentation)
+        guard let activeLesson, !activeLesson.isSilent else { return ended }
+        return EndedLesson(activeLesson)
     }
 
     /// Discards all events of a task, whose script repeats them.
     package mutating func restart(_ task: TaskState) {
         console.follow(script: task.script)
         activity = .task(task)
-        chronicle = Chronicle()
+        derived = DerivedState()
         past = nil
         openCall = nil
         reportedFindings = 0
@@ -191,23 +191,23 @@ package struct Run: Sendable {
 
     /// Adds an event to everything that is derived from events.
     package mutating func fold(_ event: Event) {
-        let lines = chronicle.narrate(event)
-        pace.apply(event, with: lines, before: present, chronicle.recent, boardStart: boardStart)
-        chronicle.fold(event, with: lines, isInLesson: activity.isScript)
-        if isUnderScript { scriptedEnd = chronicle.timeline.endIndex }
+        let lines = derived.narrate(event)
+        pace.apply(event, with: lines, before: present, derived.recent, boardStart: boardStart)
+        derived.fold(event, with: lines, isInLesson: activity.isScript)
+        if isUnderScript { scriptedEnd = derived.timeline.endIndex }
         if case .began = event.kind, !activity.isTask { console.endCalls() }
         if case .returned(let answer) = event.kind, event.answeredCall != nil {
-            console.apply(answer, chronicle, spokenNames)
+            console.apply(answer, derived, spokenNames)
         }
-        guard case .script(var presentation) = activity, presentation.promises != nil else { return }
+        guard case .script(var activeLesson) = activity, activeLesson.acknowledgedWrites != nil else { return }
         // Without a second reference, the counts grow in place.
         activity = .freeUse
-        presentation.promises?.apply(event, index: chronicle.timeline.endIndex - 1, given: present)
-        activity = .script(presentation)
+        activeLesson.acknowledgedWrites?.apply(event, index: derived.timeline.endIndex - 1, given: present)
+        activity = .script(activeLesson)
     }
 
     package mutating func advancePace(to time: Instant, _ circumstances: Pace.Circumstances) {
-        pace.advance(to: time, present, chronicle.recent, chronicle.narrator.history, now: presentNow, circumstances)
+        pace.advance(to: time, present, derived.recent, derived.historyBuilder.history, now: presentNow, circumstances)
     }
 
     package mutating func noteStaleReads(among events: [Event]) {

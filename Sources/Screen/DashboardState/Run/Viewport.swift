@@ -1,7 +1,7 @@
 import KeyValue
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Script
 
 /// The focus, the selected node, the open view, the events' filter, and the scroll positions of the panes.

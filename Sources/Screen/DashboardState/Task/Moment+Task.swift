@@ -2,17 +2,17 @@ import Canvas
 import ClusterControl
 import KeyValue
 import Lessons
-import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Script
 
 // A task's verdicts and hints, in the keys or the buttons of this screen.
 
 extension Moment {
     /// The name of the lesson, story or task on the screen.
-    package var courseItem: String? { activity.task?.item?.name ?? presentation?.courseItem }
+    package var courseItem: String? { activity.task?.item?.name ?? activeLesson?.courseItem }
 
     /// The item of the course that follows it.
     package var nextItem: LecturePlan.Part? { courseItem.flatMap(plan.part(after:)) }
@@ -71,7 +71,7 @@ extension Moment {
             return "That was a solution. \(conclusions.first ?? "") \(wayToUndo) to try it yourself."
         case (.solution, _): return "A solution is playing. It earns no tick."
         case (.withRule, .resting):
-            guard run.audit.findingsSoFar.isEmpty, run.chronicle.recent.peaks.lostCommit(in: run.present) == nil else {
+            guard run.audit.findingsSoFar.isEmpty, run.derived.recent.peaks.lostCommit(in: run.present) == nil else {
                 return "These moves destroy too much: even the rule can't prevent the damage."
             }
             return "With the rule on, the same moves break nothing. \(conclusions.last ?? "")"

@@ -1,11 +1,11 @@
 import Canvas
-import TextColumns
 import ClusterControl
 import Explanations
 import KeyValue
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
+import TextColumns
 
 /// The lines of the events pane: the cluster's events and the program's own messages, the latest last.
 package struct EventLog: Sendable {

@@ -1,18 +1,18 @@
 import Basics
 import ClusterControl
-import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents
+import ScreenContent
 
 /// The latest events, in a limited number of bytes. The state after any of them can be rebuilt.
 ///
 /// An event's index is the number of events before it since the timeline began. Events are kept in chapters, each with
-/// a checkpoint of the chronicle, so that rebuilding a state applies at most one chapter of events.
+/// a checkpoint of the derived state, so that rebuilding a state applies at most one chapter of events.
 package struct Timeline: RandomAccessCollection, Sendable {
     struct Chapter: Sendable {
-        /// The chronicle before the first event, without its timeline.
-        @Indirect var before: Chronicle
+        /// The derived state before the first event, without its timeline.
+        @Indirect var before: DerivedState
         /// The index of the first event.
         let first: Int
         var events: [Event] = []
@@ -55,8 +55,8 @@ package struct Timeline: RandomAccessCollection, Sendable {
     var isChapterFull: Bool { room <= 0 }
 
     /// Begins a chapter, and drops the oldest ones to make room for it.
-    mutating func beginChapter(after chronicle: Chronicle) {
-        var chapter = Chapter(before: chronicle, first: endIndex, bytes: chronicle.bytesOfCopy)
+    mutating func beginChapter(after derived: DerivedState) {
+        var chapter = Chapter(before: derived, first: endIndex, bytes: derived.bytesOfCopy)
         room = chapterBytes
         // A growing array can need twice its final memory, and the old buffer while it copies.
         chapter.events.reserveCapacity(room / Event.weightMin + 1)
@@ -130,16 +130,16 @@ package struct Timeline: RandomAccessCollection, Sendable {
     func chapter(at index: Int) -> Chapter { chapters[chapterNumber(at: index)] }
 
     /// Returns the moment after the event at `index`, which must still be kept.
-    func moment(after index: Int) -> Past {
+    func moment(after index: Int) -> PastMoment {
         var past = exactMoment(after: index)
         if let change = roleChange(dueAfter: index, in: past.clusterState) { past.clusterState.apply(change) }
         return past
     }
 
     /// The same without any part of a later event, so that the later events can be applied to it.
-    func exactMoment(after index: Int) -> Past {
+    func exactMoment(after index: Int) -> PastMoment {
         let chapter = chapter(at: index)
-        var past = Past(before: chapter)
+        var past = PastMoment(before: chapter)
         for event in chapter.events[...(index - chapter.first)] { past.apply(event) }
         past.now = past.clusterState.now
         return past

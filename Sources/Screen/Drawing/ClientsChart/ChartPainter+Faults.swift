@@ -1,7 +1,7 @@
 import Canvas
-import TextColumns
-import ScreenContent
 import RaftCore
+import ScreenContent
+import TextColumns
 
 // The labels of faults and repairs above the chart. Each label has its sign in the column of its moment.
 

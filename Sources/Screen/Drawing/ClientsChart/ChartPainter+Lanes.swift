@@ -1,6 +1,6 @@
 import Canvas
-import ScreenContent
 import RaftCore
+import ScreenContent
 
 // The lanes, which show each node's part over time.
 

@@ -1,7 +1,7 @@
 import Canvas
-import TextColumns
-import ScreenContent
 import RaftCore
+import ScreenContent
+import TextColumns
 
 // The lengths of the outages. A wide hole has its length inside, and a narrow one above it.
 

@@ -1,10 +1,10 @@
 import Canvas
-import TextColumns
 import DashboardState
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Script
+import TextColumns
 
 // The room that each part of the screen asks for.
 
@@ -54,14 +54,14 @@ extension Moment {
         needs.headline = hasLessonText || activity.task?.isSolved == true ? .ifRoom : .needed
         if !display.hasSentence { needs.headline = .hidden }
         needs.hasHistory = showsEvents || display.hasSentence
-        needs.hasCounter = presentation?.promises != nil && !display.showsDetails
+        needs.hasCounter = activeLesson?.acknowledgedWrites != nil && !display.showsDetails
         needs.hasConsole = showsConsole
         needs.hasSecondKeyRow = hasSecondKeyRow
         needs.storeWidthMax = storeWidthMax
         return needs
     }
 
-    private var hasLessonText: Bool { presentation.map { !$0.isSilent } ?? false }
+    private var hasLessonText: Bool { activeLesson.map { !$0.isSilent } ?? false }
 
     /// True while the user chooses a side or a message, which the table doesn't show.
     private var needsRing: Bool { plannedSide != nil || chosenMessage != nil }

@@ -1,8 +1,8 @@
 import Canvas
-import TextColumns
 import DashboardState
 import RaftCore
 import Script
+import TextColumns
 
 /// A task's title, its verdict and its goals, below the status line.
 package struct GoalsView: View {

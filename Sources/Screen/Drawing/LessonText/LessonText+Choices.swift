@@ -1,7 +1,7 @@
 import Canvas
-import TextColumns
 import DashboardState
 import Script
+import TextColumns
 
 // The choices of a lesson's question. They have the same places before and after the answer.
 
@@ -77,7 +77,7 @@ extension LessonText {
 
     /// Returns the number of the open question's choice at a cell of the screen; `nil` if there is none.
     package func choice(row: Int, column: Int) -> Int? {
-        guard case .question(let question, isAnswered: false)? = presentation?.slide,
+        guard case .question(let question, isAnswered: false)? = activeLesson?.slide,
             moment.layout.text.rows.contains(row)
         else { return nil }
         let line = row - 2 - Glyph.wrapped(question.sentence, columns: moment.size.columns - 2).count

@@ -1,7 +1,7 @@
 import Canvas
-import TextColumns
-import ScreenContent
 import RaftCore
+import ScreenContent
+import TextColumns
 
 /// Draws the logs under traffic: a bar for each, which gets shorter as its node falls behind, and columns of a fixed width.
 struct LagPainter {

@@ -1,7 +1,7 @@
 import Canvas
-import TextColumns
-import ScreenContent
 import RaftCore
+import ScreenContent
+import TextColumns
 
 /// The screen's columns for the logs' boxes, their remarks and the commit indices.
 struct LogLayout {

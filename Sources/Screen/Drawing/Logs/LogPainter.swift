@@ -1,7 +1,7 @@
 import Canvas
-import TextColumns
-import ScreenContent
 import RaftCore
+import ScreenContent
+import TextColumns
 
 /// Draws the logs as rows of boxes. Where no tile or row has a node's commit index, it is at the end of the log.
 struct LogPainter {

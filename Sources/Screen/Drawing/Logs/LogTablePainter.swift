@@ -1,7 +1,7 @@
 import Canvas
-import TextColumns
-import ScreenContent
 import RaftCore
+import ScreenContent
+import TextColumns
 
 /// Draws logs below a row of indices, each with its node's name.
 package struct LogTablePainter {

@@ -1,6 +1,6 @@
 import Canvas
-import ScreenContent
 import RaftCore
+import ScreenContent
 
 /// Draws the marks of a repair over a log's boxes. They replace the boxes' edges, so they need neither room nor colour.
 struct RepairPainter {

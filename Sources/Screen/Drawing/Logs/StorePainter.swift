@@ -1,6 +1,6 @@
 import Canvas
-import TextColumns
 import ScreenContent
+import TextColumns
 
 /// Draws the stores as a table beside the logs: a column for each key that fits, and a note on each store.
 struct StorePainter {

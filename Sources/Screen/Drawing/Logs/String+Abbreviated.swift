@@ -1,6 +1,6 @@
 import Canvas
-import TextColumns
 import KeyValue
+import TextColumns
 
 // Shortens keys, values and log entries for a cell.
 //

@@ -1,6 +1,6 @@
 import Canvas
-import ScreenContent
 import RaftCore
+import ScreenContent
 
 /// Draws the network: the tiles on their ring, links, walls, and messages.
 struct NetworkPainter {
@@ -28,10 +28,11 @@ struct NetworkPainter {
         var tiles: [NodeID: Rect] = [:]
         for (node, seat) in zip(picture.seats, ring.seats) {
             tiles[node] = seat
-            guard let glide = options.glide, glide.from.count == ring.seats.count,
-                let before = glide.from.firstIndex(of: node)
+            guard let cardMovement = options.cardMovement, cardMovement.from.count == ring.seats.count,
+                let before = cardMovement.from.firstIndex(of: node)
             else { continue }
-            tiles[node] = Rect(seat.size, around: ring.seats[before].centre.moved(to: seat.centre, by: glide.share))
+            tiles[node] = Rect(
+                seat.size, around: ring.seats[before].centre.moved(to: seat.centre, by: cardMovement.share))
         }
         self.tiles = tiles
         let ends = reachableLinks.map { [$0.one, $0.other] } + picture.messages.map { [$0.from, $0.to].sorted() }
@@ -45,13 +46,13 @@ struct NetworkPainter {
     mutating func paint() -> Canvas {
         drawLinks()
         // Tiles that change their seats would pass through the wall.
-        if options.glide == nil {
+        if options.cardMovement == nil {
             for cell in wall.draw(on: &canvas, isPreview: picture.isPreview) {
                 room[cell.row, cell.column] = .wall
             }
         }
         drawTiles()
-        if options.glide == nil {
+        if options.cardMovement == nil {
             drawTabs()
             drawCutMarks()
             drawSideLabels()

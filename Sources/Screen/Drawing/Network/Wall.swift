@@ -1,6 +1,6 @@
 import Canvas
-import ScreenContent
 import RaftCore
+import ScreenContent
 
 /// The walls of a partition, and the territory of each side between them.
 ///

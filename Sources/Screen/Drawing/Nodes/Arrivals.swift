@@ -1,7 +1,7 @@
 import Canvas
-import TextColumns
-import ScreenContent
 import RaftCore
+import ScreenContent
+import TextColumns
 
 /// The things that a row shows at its node, where a ring would show tabs, links and messages.
 struct Arrivals {

@@ -1,6 +1,6 @@
 import Canvas
-import ScreenContent
 import RaftCore
+import ScreenContent
 
 /// The styles of a node, which its tile and its row share. Only the roles that act have the bright colour of their term.
 struct CardLook {

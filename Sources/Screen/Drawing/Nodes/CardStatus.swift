@@ -1,6 +1,6 @@
 import Canvas
-import TextColumns
 import ScreenContent
+import TextColumns
 
 /// The third line of a tile, which a row has too: words or a tally on the left, and the timer on the right.
 struct CardStatus {

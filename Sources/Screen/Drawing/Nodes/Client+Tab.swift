@@ -1,6 +1,6 @@
 import Canvas
-import TextColumns
 import ScreenContent
+import TextColumns
 
 extension Picture.Client {
     /// The width of a short request, such as `set x 1`, which a long answer must leave.

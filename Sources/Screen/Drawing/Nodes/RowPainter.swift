@@ -1,7 +1,7 @@
 import Canvas
-import TextColumns
-import ScreenContent
 import RaftCore
+import ScreenContent
+import TextColumns
 
 /// Draws each node as a row with the fields of its tile. The layout decides what follows those fields: the details,
 /// incoming messages, the log, or the chart's lane. The painter draws a wall in a separate row between two groups.

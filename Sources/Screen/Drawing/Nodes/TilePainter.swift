@@ -1,6 +1,6 @@
 import Canvas
-import TextColumns
 import ScreenContent
+import TextColumns
 
 /// Draws a node as a tile. Each field has the same place in every role:
 ///

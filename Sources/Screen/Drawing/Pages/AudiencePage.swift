@@ -1,7 +1,7 @@
 import Basics
 import Canvas
-import TextColumns
 import DashboardState
+import TextColumns
 
 /// The address of the audience's web page, and what the audience may do there.
 struct AudiencePage: View {

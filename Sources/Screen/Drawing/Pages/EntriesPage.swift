@@ -1,10 +1,10 @@
 import Canvas
-import TextColumns
-import Explanations
 import DashboardState
-import ScreenContent
+import Explanations
 import RaftCore
 import RaftEvents
+import ScreenContent
+import TextColumns
 
 /// The entries, from the chosen or the latest one backwards: which nodes store an entry, and which know that it is
 /// committed. If logs differ at an index, each entry there has its own line.

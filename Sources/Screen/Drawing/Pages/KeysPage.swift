@@ -1,6 +1,6 @@
 import Canvas
-import KeyValue
 import DashboardState
+import KeyValue
 import RaftEvents
 
 /// The keys that a client listed last.

@@ -1,10 +1,10 @@
 import Canvas
-import TextColumns
-import Explanations
 import DashboardState
-import ScreenContent
+import Explanations
 import RaftCore
 import RaftEvents
+import ScreenContent
+import TextColumns
 
 /// The page of all messages in flight, and the page of one message.
 package struct MessagePages: View {

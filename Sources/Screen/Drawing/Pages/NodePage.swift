@@ -1,9 +1,9 @@
 import Canvas
-import KeyValue
 import DashboardState
-import ScreenContent
+import KeyValue
 import RaftCore
 import RaftEvents
+import ScreenContent
 
 /// A node's state as in Figure 2 of the paper, its disk, its timer, and its followers' progress.
 struct NodePage: View {

@@ -1,8 +1,8 @@
 import Canvas
-import TextColumns
 import ClusterControl
 import DashboardState
 import RaftEvents
+import TextColumns
 
 /// The protocol's options, which can be changed while the cluster runs.
 struct OptionsPage: View {

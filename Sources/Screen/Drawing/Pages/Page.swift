@@ -1,11 +1,11 @@
 import Canvas
-import TextColumns
 import ClusterControl
-import KeyValue
 import DashboardState
-import ScreenContent
+import KeyValue
 import RaftCore
 import RaftEvents
+import ScreenContent
+import TextColumns
 
 /// A list of lines about one subject. Each drawing computes them again, from the moment on the screen.
 package enum Page: Hashable, Sendable {

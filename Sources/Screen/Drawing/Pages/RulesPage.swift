@@ -1,10 +1,10 @@
 import Canvas
-import TextColumns
-import Explanations
 import DashboardState
-import ScreenContent
+import Explanations
 import RaftCore
 import RaftEvents
+import ScreenContent
+import TextColumns
 
 /// The protocol's rules. Those that were used just now are bold, and only one that is switched off has a mark.
 package struct RulesPage: View {
@@ -25,7 +25,7 @@ package struct RulesPage: View {
 
     /// The last use of each rule up to the moment on the screen.
     private var shownRulesAtWork: RulesAtWork {
-        guard let past = moment.run.past else { return moment.run.chronicle.rulesAtWork }
+        guard let past = moment.run.past else { return moment.run.derived.rulesAtWork }
         // Under load, the moment on the screen may no longer be kept.
         let recent = timeline.indices.clamped(to: past.index - Self.rulesWindow..<past.index + 1)
         return recent.reduce(into: RulesAtWork()) { $0.apply(timeline[$1], index: $1) }

@@ -1,9 +1,9 @@
 import Basics
 import Canvas
-import TextColumns
 import DashboardState
 import RaftCore
 import Script
+import TextColumns
 
 /// The summary at the end of a lecture: counts of the cluster's events, and the main rules.
 package struct SummaryPage: View {

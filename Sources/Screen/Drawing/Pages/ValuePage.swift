@@ -1,10 +1,10 @@
 import Canvas
-import TextColumns
-import KeyValue
 import DashboardState
-import ScreenContent
+import KeyValue
 import RaftCore
 import RaftEvents
+import ScreenContent
+import TextColumns
 
 /// A key and its value on each node. Long ones wrap instead of being cut.
 struct ValuePage: View {

@@ -1,11 +1,11 @@
 import Canvas
-import TextColumns
-import Explanations
 import DashboardState
-import ScreenContent
+import Explanations
 import RaftAudit
 import RaftCore
 import RaftEvents
+import ScreenContent
+import TextColumns
 
 /// An event, and the chain of its causes, back to a command if possible.
 package struct WhyPage: View {

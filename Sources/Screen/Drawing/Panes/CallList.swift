@@ -1,11 +1,11 @@
 import Canvas
-import TextColumns
-import KeyValue
 import DashboardState
-import ScreenContent
+import KeyValue
 import RaftAudit
 import RaftCore
 import RaftEvents
+import ScreenContent
+import TextColumns
 
 /// The latest calls with their answers, the newest first, below the enlarged chart. Bars show which calls overlap.
 package struct CallList: View {

@@ -1,9 +1,9 @@
 import Canvas
-import TextColumns
 import DashboardState
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
+import TextColumns
 
 /// The pane Clients: the chart of the service, with its figures. Enlarged, it also lists the calls.
 package struct ClientsPane: View {
@@ -36,11 +36,11 @@ package struct ClientsPane: View {
             painter.lanes.map { ChartPlace(in: chartArea, above: $0) }
             ?? ChartPlace(in: chartArea, nodes: moment.clusterState.nodes.map { $0.id }, moment.sizeClass)
         let columns = ServiceChart(
-            run.chronicle.service, run.chronicle.recent, now: run.presentNow, shown: run.past?.now,
+            run.derived.service, run.derived.recent, now: run.presentNow, shown: run.past?.now,
             width: max(1, place.plot.count), zoom: run.viewport.chartZoom)
         var chart = ChartPainter(columns, in: place, painter.options)
         chart.shown = run.past?.now
-        chart.firstKept = run.chronicle.firstMoment ?? .zero
+        chart.firstKept = run.derived.firstMoment ?? .zero
         self.chart = chart
     }
 
@@ -52,7 +52,7 @@ package struct ClientsPane: View {
         let figures = ServiceFigures(moment: moment)
         drawTitle(name, notes: figures.notes, on: &canvas)
         // The chart would give away the answer to a lesson's question, unless the lesson is about the chart.
-        guard !moment.hidesWords || presentation?.showsClients == true else { return }
+        guard !moment.hidesWords || activeLesson?.showsClients == true else { return }
         chart.draw(on: &canvas)
         figures.draw(in: place, on: &canvas)
         calls?.draw(on: &canvas)

@@ -1,9 +1,9 @@
 import Canvas
-import TextColumns
 import DashboardState
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
+import TextColumns
 
 /// The enlarged pane Logs. Nothing folds here: long logs wrap into strips, like the lines of a text.
 struct EnlargedLogs: View {

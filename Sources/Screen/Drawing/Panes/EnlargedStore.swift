@@ -1,10 +1,10 @@
 import Basics
 import Canvas
-import KeyValue
 import DashboardState
-import ScreenContent
+import KeyValue
 import RaftCore
 import RaftEvents
+import ScreenContent
 
 /// The enlarged pane Store, with a row for each key and a column for each node.
 struct EnlargedStore: View {
@@ -60,7 +60,7 @@ struct EnlargedStore: View {
         write(["key"] + shortNames, in: nameColumn, on: &canvas)
         defer {
             if let chosen = keys.firstIndex(where: { $0 == list.chosenKey }) {
-                Frame.select(row: area.row + 1 + chosen, columns: area.columns, on: &canvas)
+                ViewFrame.select(row: area.row + 1 + chosen, columns: area.columns, on: &canvas)
             }
         }
         guard clusterState.shows(.stores) || clusterState.clientStore != nil else {

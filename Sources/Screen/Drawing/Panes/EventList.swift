@@ -1,8 +1,8 @@
 import Canvas
-import Explanations
 import DashboardState
-import ScreenContent
+import Explanations
 import RaftEvents
+import ScreenContent
 
 /// The latest events as sentences, which the pane History shows in the details.
 struct EventList: View {

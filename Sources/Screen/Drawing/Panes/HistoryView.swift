@@ -1,10 +1,10 @@
 import Basics
 import Canvas
-import TextColumns
-import KeyValue
 import DashboardState
-import ScreenContent
+import KeyValue
 import RaftEvents
+import ScreenContent
+import TextColumns
 
 /// The content of the pane History, and the timeline. Below the logs and without a frame, the timeline is its rule.
 package struct HistoryView: View {
@@ -41,7 +41,7 @@ package struct HistoryView: View {
         } else if layout.hasHistoryBelow, !isCovered {
             // The last row that is left goes to the history, unless a lesson has stopped to speak of a call that
             // no tab shows.
-            let isStopped = presentation?.isPresenting == true && moment.isFrozen
+            let isStopped = activeLesson?.isPresenting == true && moment.isFrozen
             let isSpeakingOfCall = isStopped && !note.isEmpty && moment.picture.clients.isEmpty
             // Rows are scarce beside the chart, and a narrow window needs two rows for a line.
             let linesMin = hasChart || moment.sizeClass == .narrow ? 2 : 1

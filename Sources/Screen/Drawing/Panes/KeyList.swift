@@ -1,5 +1,5 @@
-import KeyValue
 import DashboardState
+import KeyValue
 import ScreenContent
 
 /// A page of a store's keys in ascending order, the traffic's keys last. A store can have a million keys, so each is read

@@ -1,10 +1,10 @@
 import Canvas
-import TextColumns
 import ClusterControl
 import DashboardState
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
+import TextColumns
 
 // The frames and titles of the panes. In the past and in a what-if, Cluster has double sides.
 

@@ -1,9 +1,9 @@
 import Canvas
-import KeyValue
 import DashboardState
-import ScreenContent
+import KeyValue
 import RaftCore
 import RaftEvents
+import ScreenContent
 
 /// The headline and the panes, with a lesson's counter of promised writes below them.
 package struct PictureView: View {
@@ -35,7 +35,7 @@ package struct PictureView: View {
         if layout.enlarged == .history, !layout.hasHistory { notes[.history] = "is hidden: S shows it" }
         drawFrames(notes: notes, on: &canvas)
         ClientsPane(moment, layout, beside: painter)?.draw(name: title(of: .clients), on: &canvas)
-        if layout.counter.size.rows > 0 { drawPromises(row: layout.counter.row, on: &canvas) }
+        if layout.counter.size.rows > 0 { drawAcknowledgedWrites(row: layout.counter.row, on: &canvas) }
     }
 
     package var clients: ClientsPane? { ClientsPane(moment, layout, beside: painter) }
@@ -135,13 +135,13 @@ package struct PictureView: View {
         if layout.hasTable { options.details = clusterState.detailColumns }
         options.offersLinks = moment.choosesLink
         options.isHeadlineBlank = moment.hidesWords
-        options.glide = moment.run.glide.way.map { ($0.from, $0.share * $0.share * (3 - 2 * $0.share)) }
+        options.cardMovement = moment.run.cardMovement.way.map { ($0.from, $0.share * $0.share * (3 - 2 * $0.share)) }
         return options
     }
 
     /// Draws the counter, readable from the last row.
-    private func drawPromises(row: Int, on canvas: inout Canvas) {
-        guard let count = presentation?.promises?.count(at: moment.run.past?.index ?? .max) else { return }
+    private func drawAcknowledgedWrites(row: Int, on canvas: inout Canvas) {
+        guard let count = activeLesson?.acknowledgedWrites?.count(at: moment.run.past?.index ?? .max) else { return }
         var column = 1
         let parts = [
             ("promised", count.promised, Style.plain.bold),
@@ -159,7 +159,7 @@ package struct PictureView: View {
 extension Moment {
     /// The counter as words, for screens without room for large digits; `nil` if the lesson has none.
     package var promiseLine: String? {
-        presentation?.promises.map { $0.count(at: run.past?.index ?? .max) }.map {
+        activeLesson?.acknowledgedWrites.map { $0.count(at: run.past?.index ?? .max) }.map {
             "promised \($0.promised), lost \($0.lost)"
         }
     }

@@ -1,12 +1,12 @@
 import Basics
 import Canvas
-import TextColumns
-import KeyValue
 import DashboardState
-import ScreenContent
+import KeyValue
 import RaftAudit
 import RaftCore
 import RaftEvents
+import ScreenContent
+import TextColumns
 
 /// The numbers beside the chart and the notes in its title, for the moment on the screen. The zoom changes none of them.
 struct ServiceFigures: View {
@@ -23,7 +23,7 @@ struct ServiceFigures: View {
     private static let numberWidth = 3
 
     func draw(in place: ChartPlace, on canvas: inout Canvas) {
-        let second = moment.run.chronicle.service.lastSecond(before: now)
+        let second = moment.run.derived.service.lastSecond(before: now)
         let wait = second.wait.map { $0 < 1 ? "<1" : Int($0.rounded()).grouped }
         let waitFigure = Figure(number: wait ?? "–", words: ["ms wait", "ms"])
         let noun = second.answered.word("answer", "answers")
@@ -104,12 +104,12 @@ struct ServiceFigures: View {
 
 extension Moment {
     /// The reason why the load misses its rate; `nil` if it reaches it.
-    var loadShortfall: LoadShortfall? { LoadShortfall(clusterState, run.shownRecent, run.chronicle.service, at: now) }
+    var loadShortfall: LoadShortfall? { LoadShortfall(clusterState, run.shownRecent, run.derived.service, at: now) }
 
     /// The target rate of the load (steady writes by clients) and its actual rate, unless the pane Clients is open.
     package var loadNote: String {
         guard let load = clusterState.load, !run.viewport.showsClients else { return "" }
-        let done = run.chronicle.service.lastSecond(before: now).answered
+        let done = run.derived.service.lastSecond(before: now).answered
         return "load \(load.rate.grouped)/s: \(done.grouped)/s done" + (loadShortfall.map { ", \($0.reason)" } ?? "")
     }
 

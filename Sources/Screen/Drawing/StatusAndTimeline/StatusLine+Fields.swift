@@ -1,11 +1,11 @@
 import Basics
 import Canvas
-import TextColumns
 import DashboardState
-import ScreenContent
 import RaftCore
 import RaftEvents
+import ScreenContent
 import Script
+import TextColumns
 
 // The left part of the status bar.
 
@@ -63,7 +63,7 @@ extension StatusLine {
         }
         if moment.run.faultControl.hasChaos, !moment.isPast { items.append(.warning("chaos on", .vital)) }
         if let rulesOff { items.append(.warning(rulesOff, .important)) }
-        let mayNameMajority = count > 0 && !moment.isAsking && presentation?.hasSaid("majorit") != false
+        let mayNameMajority = count > 0 && !moment.isAsking && activeLesson?.hasSaid("majorit") != false
         if mayNameMajority, !clusterState.hasMajority {
             items.append(.warning("no majority", moment.isStaged ? .optional : .notable))
         }
@@ -99,7 +99,7 @@ extension StatusLine {
 
     /// The first item is always shown. A `?` means that not everything was checked.
     private var verdictItems: [Item] {
-        let verdict = Verdict(moment)
+        let verdict = SafetyVerdict(moment)
         let alarms = verdict.alarms.enumerated().map {
             Item.pill($1, Style.fault.filled, $0 == 0 ? .essential : .notable)
         }
@@ -117,7 +117,7 @@ extension StatusLine {
     }
 
     /// A standard window has the second verdict only if it is worse than the first.
-    private func items(for calls: Verdict.Calls, isSafe: Bool) -> [Item] {
+    private func items(for calls: SafetyVerdict.Calls, isSafe: Bool) -> [Item] {
         if calls == .earlierStaleRead { return [.words("had stale read", .notable)] }
         guard mayUse("linearizab") else { return [] }
         let isWide = moment.sizeClass >= .wide
@@ -127,7 +127,7 @@ extension StatusLine {
 
     /// Returns false until a lesson's or a task's own text has used the word.
     private func mayUse(_ word: String) -> Bool {
-        guard let task = moment.activity.task else { return presentation?.hasSaid(word) ?? true }
+        guard let task = moment.activity.task else { return activeLesson?.hasSaid(word) ?? true }
         return task.paragraphs.contains { $0.split(separator: " ").contains { $0.hasPrefix(word) } }
     }
 

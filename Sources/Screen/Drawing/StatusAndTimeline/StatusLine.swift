@@ -1,9 +1,9 @@
 import Canvas
-import TextColumns
 import DashboardState
-import ScreenContent
 import RaftAudit
 import RaftEvents
+import ScreenContent
+import TextColumns
 
 /// The first line of the screen.
 ///
@@ -62,7 +62,9 @@ package struct StatusLine: View {
     package var clockWidth: Int { clock.flatMap { $0.text }.width }
 
     /// The words of the items that report trouble.
-    package var statusAlarms: [String] { isOwnView ? [] : Verdict(moment).alarms + remarks.compactMap { $0.alarm } }
+    package var statusAlarms: [String] {
+        isOwnView ? [] : SafetyVerdict(moment).alarms + remarks.compactMap { $0.alarm }
+    }
 
     var isOwnView: Bool { moment.lens?.hidesCluster == true }
 
@@ -105,7 +107,7 @@ package struct StatusLine: View {
             return [pace.shortening(to: .words(moment.rateText(isShort: true), .vital))]
         }
         // In a lesson, the clock is frozen while the presenter speaks. That needs no warning.
-        if presentation?.isPresenting == true {
+        if activeLesson?.isPresenting == true {
             return [Item.words("n or Page Down", .usual).shortening(to: .words("n: next", .vital))]
         }
         let key = (moment.hasConsole ? ActionID.freezeInConsole : .freeze).key

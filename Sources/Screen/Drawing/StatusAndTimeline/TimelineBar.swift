@@ -15,8 +15,8 @@ package struct TimelineBar: View {
     /// Returns the axis from the first event that is kept to the present, or a little further.
     /// In a lesson, it begins at the last reset, so that the marks since then have room.
     package func timelineAxis(columns: Int) -> TimeAxis? {
-        guard var first = moment.run.chronicle.firstMoment else { return nil }
-        if moment.isStaged, let reset = moment.run.chronicle.bar.start { first = max(first, reset) }
+        guard var first = moment.run.derived.firstMoment else { return nil }
+        if moment.isStaged, let reset = moment.run.derived.bar.start { first = max(first, reset) }
         let elapsed = moment.run.presentNow - first
         // A browser's slider ends at the present.
         guard !moment.display.hasButtons else { return TimeAxis(from: first, to: first + elapsed, columns: columns) }
@@ -43,7 +43,7 @@ package struct TimelineBar: View {
         for (term, columns) in bands {
             canvas.fill(symbols.barLine, row: row, columns: columns, style: Style(Ink(term)))
         }
-        drawMarks(moment.run.chronicle.bar.marks.filter { $0.at >= first }, bands, axis, row: row, on: &canvas)
+        drawMarks(moment.run.derived.bar.marks.filter { $0.at >= first }, bands, axis, row: row, on: &canvas)
         guard let past = moment.run.past else { return }
         let here = axis.column(of: past.now)
         canvas.restyle(row: row, columns: here..<here + 1) { $0 = Style(.plain, isBold: true).filled }
@@ -51,7 +51,7 @@ package struct TimelineBar: View {
 
     /// Returns each term with its columns. The last one ends at the present.
     private func bands(on axis: TimeAxis) -> [Band] {
-        let bands = moment.run.chronicle.bar.bands
+        let bands = moment.run.derived.bar.bands
         let ends = bands.dropFirst().map { axis.column(of: $0.at) } + [axis.column(of: moment.run.presentNow) + 1]
         return zip(bands, ends).map { band, end in
             (term: band.term, columns: min(axis.column(of: band.at), end)..<end)

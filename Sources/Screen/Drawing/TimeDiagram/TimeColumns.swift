@@ -1,7 +1,7 @@
 import Canvas
-import TextColumns
-import ScreenContent
 import RaftCore
+import ScreenContent
+import TextColumns
 
 /// The columns of a time diagram's steps. They keep the order, but not the scale of time: each label gets room for its
 /// words, and idle time only a mark.

@@ -1,7 +1,7 @@
 import Canvas
-import TextColumns
-import ScreenContent
 import RaftCore
+import ScreenContent
+import TextColumns
 
 /// Turns a time diagram into cells. If it is too wide, its latest part is drawn.
 package struct TimePainter {

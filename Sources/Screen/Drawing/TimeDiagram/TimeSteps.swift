@@ -1,5 +1,5 @@
-import ScreenContent
 import RaftCore
+import ScreenContent
 
 /// The parts of a time diagram from left to right, with its messages grouped into rounds.
 ///

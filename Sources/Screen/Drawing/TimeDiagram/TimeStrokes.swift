@@ -1,6 +1,6 @@
 import Canvas
-import ScreenContent
 import RaftCore
+import ScreenContent
 
 /// The messages of a time diagram as lines. A request is solid, in the colour of its term, and an answer is dashed and grey.
 ///

@@ -66,7 +66,8 @@ package struct Checks: Hashable, Sendable {
         guard events.indices.contains(index) else { return nil }
         let checks =
             showsDecisions
-            ? Turn(around: index, in: events, rulesOff: rulesOff)?.checks : Exchange.checks(at: index, in: events)
+            ? ReportedTurn(around: index, in: events, rulesOff: rulesOff)?.checks
+            : OutsideExchange.checks(at: index, in: events)
         guard let checks else { return nil }
         self = checks
     }

@@ -6,7 +6,7 @@ package enum RepairStep: Hashable, Sendable {
     /// The follower has no entry at the leader's position, or one of the term `own`.
     case refused(LogPosition, own: Term?)
     /// The leader has received the first refusal, or has skipped entries after a later one.
-    case wentBack(to: LogIndex, Stride)
+    case wentBack(to: LogIndex, Backtrack)
     /// The leader has received a further refusal, and has moved nextIndex to the refused index.
     case refusedAgain(LogIndex, isMissing: Bool, isHurried: Bool)
     /// A request that passes the check is on its way, and the follower only lacks its entries.
@@ -17,7 +17,7 @@ package enum RepairStep: Hashable, Sendable {
     case foundConflict(LogIndex)
 
     /// How far the leader has gone back, and why.
-    package enum Stride: Hashable, Sendable {
+    package enum Backtrack: Hashable, Sendable {
         case one
         /// The leader uses the follower's hint, as it always does without the option `back-by-one`.
         case hint

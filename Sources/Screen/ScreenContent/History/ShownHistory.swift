@@ -82,7 +82,7 @@ extension History.Line {
     /// True if the line's time alone would misplace some of its news.
     fileprivate var isSpread: Bool {
         guard case .caughtUp = news else { return news.isRun }
-        return period.upperBound - period.lowerBound > Reporter.mergedTimeMax
+        return period.upperBound - period.lowerBound > NewsFinder.mergedTimeMax
     }
 }
 

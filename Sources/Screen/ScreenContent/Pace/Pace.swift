@@ -36,7 +36,7 @@ package struct Pace: Sendable {
     /// `nil` while no news is being told.
     private var logsBeforeNews: Picture.HeldLogs?
 
-    private var subtitles = Subtitles()
+    private var pacedHistory = PacedHistory()
     private var bursts = Bursts()
     /// The input since the last advance, the oldest first.
     private var inputs: [Input] = []
@@ -63,13 +63,13 @@ package struct Pace: Sendable {
     package init() {}
 
     /// The history without the lines that wait for their turn; `nil` if none does.
-    package var heldHistory: History? { subtitles.heldHistory }
+    package var heldHistory: History? { pacedHistory.heldHistory }
 
     /// The logs whose columns stay in place; `nil` while no news is being told.
-    package var heldLogs: Picture.HeldLogs? { subtitles.hasBegun ? logsBeforeNews : nil }
+    package var heldLogs: Picture.HeldLogs? { pacedHistory.hasBegun ? logsBeforeNews : nil }
 
     /// The part of the pace that the screen shows.
-    package var appearance: [Int] { [slowdown, subtitles.waitingCount, logsBeforeNews == nil ? 0 : 1] }
+    package var appearance: [Int] { [slowdown, pacedHistory.waitingCount, logsBeforeNews == nil ? 0 : 1] }
 
     /// Applies an event that `state` and `recent` don't include yet.
     package mutating func apply(
@@ -108,7 +108,7 @@ package struct Pace: Sendable {
     }
 
     /// Takes a history as read.
-    package mutating func begin(with history: History) { subtitles = Subtitles(showing: history) }
+    package mutating func begin(with history: History) { pacedHistory = PacedHistory(showing: history) }
 
     /// Notes a command of the user. Its effect doesn't wait for earlier lines.
     ///
@@ -132,10 +132,10 @@ package struct Pace: Sendable {
     ) {
         if circumstances.isTyping { bursts.expectCall(at: time) }
         // Without all of its lines, an earlier history can't be continued.
-        if hasOverflowed { subtitles = Subtitles() }
+        if hasOverflowed { pacedHistory = PacedHistory() }
         var hasJumped = hasOverflowed
         for input in inputs {
-            // A replay or a rehearsal has jumped past this.
+            // A replay or the preparation of a lesson has jumped past this.
             if case .line(let line) = input, state.now - line.at > .seconds(1) { hasJumped = true }
             take(input, at: time, circumstances)
         }
@@ -145,15 +145,15 @@ package struct Pace: Sendable {
         let view = ClusterView(state: state, recent: recent, context: Picture.Context(now: now))
         let crossing = followed.compactMap { view.shortestCrossing(of: $0.key, after: $0.value) }.min()
         if crossing != nil {
-            subtitles.linger(at: time)
+            pacedHistory.linger(at: time)
         } else if !followed.isEmpty {
             followed = followed.filter { now <= $0.value + state.roundTrip }
         }
-        subtitles.hasManyCalls = state.openCalls.count > 2
+        pacedHistory.hasManyCalls = state.openCalls.count > 2
         let hasTime = control == .waits && state.rate > 0 && !hasJumped
-        subtitles.advance(to: time, history, hasTime: hasTime, isFrozen: state.rate == 0)
-        if !subtitles.isTelling, state.openCalls.isEmpty || control == .waits { logsBeforeNews = nil }
-        if control == .waits, subtitles.holdsClock(at: time) {
+        pacedHistory.advance(to: time, history, hasTime: hasTime, isFrozen: state.rate == 0)
+        if !pacedHistory.isTelling, state.openCalls.isEmpty || control == .waits { logsBeforeNews = nil }
+        if control == .waits, pacedHistory.holdsClock(at: time) {
             slowdown = Pace.waitingSlowdown
         } else if control >= .slows, let crossing {
             let wanted = (Pace.crossingTime.nanoseconds + crossing.nanoseconds / 2) / crossing.nanoseconds
@@ -161,7 +161,7 @@ package struct Pace: Sendable {
         } else {
             slowdown = 1
         }
-        deadline = subtitles.deadline(after: time)
+        deadline = pacedHistory.deadline(after: time)
     }
 
     private func control(at time: Instant, _ circumstances: Circumstances) -> Control {
@@ -171,7 +171,7 @@ package struct Pace: Sendable {
     private mutating func take(_ input: Input, at time: Instant, _ circumstances: Circumstances) {
         switch input {
         case .command(let isRoutine):
-            subtitles.interrupt(at: time)
+            pacedHistory.interrupt(at: time)
             bursts.noteCommand(at: time, isRoutine: isRoutine)
         case .call:
             bursts.noteCall(at: time)
@@ -179,7 +179,7 @@ package struct Pace: Sendable {
         case .result(let result): bursts.note(result, at: time)
         case .line(let line):
             let news = line.news
-            subtitles.add(line, isAnswer: news.isCommand || news.isFault, at: time)
+            pacedHistory.add(line, isAnswer: news.isCommand || news.isFault, at: time)
             let control = control(at: time, circumstances)
             if control > .none { follow([line]) }
             // The clock waits for these lines. Slow motion after each of them would make a repair too long.

@@ -1,8 +1,8 @@
+import CommandLineIO
 import Essentials
 import Platform
 import RaftStorage
 import RealNode
-import CommandLineIO
 
 /// The saved runs, in the folder `runs` of the state directory.
 ///

@@ -1,7 +1,7 @@
 import Basics
 import Dashboard
-import KeyValue
 import DashboardState
+import KeyValue
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -28,7 +28,7 @@ extension SavedRun.Cluster {
     package init(of run: Run, at moment: Moment, contents: SavedRun.Contents?) {
         self.init(
             run.present, faults: moment.userFaults(in: run),
-            contents: contents ?? .script(run.scriptToResume(savedAt: "at its end")), verdict: run.chronicle.verdict)
+            contents: contents ?? .script(run.scriptToResume(savedAt: "at its end")), verdict: run.derived.verdict)
         (console, ended, look) = (run.console.entries, run.ended, run.look)
         (hasOwnWrite, hasChosenValue) = (run.hasOwnWrite, run.hasChosenValue)
         committed = run.lastCommitted

@@ -1,7 +1,7 @@
 import ClusterControl
 import Dashboard
-import Futures
 import DashboardState
+import Futures
 import RaftAudit
 import RaftCore
 import RaftEvents

@@ -1,7 +1,7 @@
+import CommandLineIO
 import CZlib
 import Essentials
 import KeyValue
-import CommandLineIO
 
 /// The files in a zip archive (PKWARE's APPNOTE, 4.3). Nothing is unpacked to the disk, so no name can reach a file.
 struct ZipArchive {

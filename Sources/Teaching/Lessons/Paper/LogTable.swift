@@ -1,7 +1,7 @@
-import TextColumns
 import KeyValue
 import RaftCore
 import RaftEvents
+import TextColumns
 
 /// The nodes and their logs as a table for paper.
 struct LogTable: Equatable {

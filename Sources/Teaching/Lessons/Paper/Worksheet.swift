@@ -84,13 +84,13 @@ extension Script {
     /// What the script says and asks, each with the logs at that moment.
     private func slides(on cluster: some Cluster) throws(CommandError) -> [PaperSlide] {
         guard slideCount > 0 else { throw CommandError("the script has no sentences: add lines with say and ask") }
-        var rehearsal = Rehearsal(self)
-        switch rehearsal.play(on: cluster) {
+        var scriptSimulation = ScriptSimulation(self)
+        switch scriptSimulation.play(on: cluster) {
         case .passed: break
         case .failed(let line, let reason): throw CommandError("the script stopped at line \(line): \(reason)")
         case .unstartable(let reason): throw CommandError(reason)
         }
-        var scenes = rehearsal.player.scenes[...]
+        var scenes = scriptSimulation.player.scenes[...]
         var slides: [PaperSlide] = []
         var isNewCluster = true
         for (index, statement) in statements.enumerated() {

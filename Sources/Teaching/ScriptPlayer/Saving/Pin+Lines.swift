@@ -7,7 +7,8 @@ import Script
 extension Pin {
     /// Heartbeats share the links with a write. The clock is frozen when the leader appends the entry, because the request
     /// is then the newest message on each link.
-    init?(_ steps: ClosedRange<Int>, of write: PinnedWrite, by step: Transcript.Step, _ interruption: Interruption) {
+    init?(_ steps: ClosedRange<Int>, of write: PinnedWrite, by step: Transcript.Step, _ interruption: InterruptedRound)
+    {
         let progress = interruption.progress
         let needsProgress = !interruption.faults.isEmpty || !interruption.answers.isEmpty
         guard case .client(var client) = step.command, progress.isFresh || !needsProgress else { return nil }
@@ -45,7 +46,7 @@ extension Pin {
     }
 
     /// `timeout` skips the pre-vote, so each link has only the message of this round.
-    init(_ steps: ClosedRange<Int>, ofElection interruption: Interruption, holdsTimers: Bool) {
+    init(_ steps: ClosedRange<Int>, ofElection interruption: InterruptedRound, holdsTimers: Bool) {
         let progress = interruption.progress
         let candidate = progress.round.node
         self.init(steps: steps, startsRound: true, election: progress.round, holdsTimers: holdsTimers)

@@ -60,7 +60,7 @@ extension Transcript {
     private func exactPin(at index: Int, after free: Int) -> Pin? {
         guard let round = steps[index].progress?.round else { return nil }
         let last = lastStep(in: round, from: index)
-        guard let interruption = Interruption(steps[index...last]) else { return nil }
+        guard let interruption = InterruptedRound(steps[index...last]) else { return nil }
         // Steps of the frozen clock only let time pass.
         let before = steps[free..<index].lastIndex { $0.command.name != .step }
         switch round.subject {

@@ -13,7 +13,7 @@ import Testing
     private static let changed = #"{"responses":[{"response_range":{"kvs":[{"mod_revision":"5","value":"Nw=="}]}}]}"#
 
     @Test("a connection is reused for several requests") func reuse() async throws {
-        let server = try await Server(answers: ["{}", "{}"])
+        let server = try await CannedServer(answers: ["{}", "{}"])
         let set = Request.write(.set(key: [1], value: [2]))
         #expect(try await server.result(of: set) == .ok)
         #expect(try await server.result(of: set) == .ok)
@@ -21,7 +21,7 @@ import Testing
     }
 
     @Test("a write is unknown if its connection breaks, and fails if there was none") func broken() async throws {
-        let server = try await Server(answers: [])
+        let server = try await CannedServer(answers: [])
         let set = Request.write(.set(key: [1], value: [2]))
         #expect(try await server.result(of: set) == .unknown)
         try await server.close()
@@ -30,7 +30,7 @@ import Testing
 
     @Test("an increment starts again if another write came in between") func increment() async throws {
         let increment = Request.write(.increment(key: [1], by: 3))
-        let server = try await Server(answers: [Self.found, Self.changed, #"{"succeeded":true}"#])
+        let server = try await CannedServer(answers: [Self.found, Self.changed, #"{"succeeded":true}"#])
         #expect(try await server.result(of: increment) == .value(Bytes("10".utf8)))
         let questions = server.questions
         #expect(questions.count == 3 && questions[1].contains(#""mod_revision":"4""#))
@@ -39,10 +39,10 @@ import Testing
 
     @Test("an increment is unknown only if its write is") func brokenIncrement() async throws {
         let increment = Request.write(.increment(key: [1], by: 3))
-        #expect(try await Server(answers: []).result(of: increment).name == "error")
-        #expect(try await Server(answers: [Self.found]).result(of: increment) == .unknown)
+        #expect(try await CannedServer(answers: []).result(of: increment).name == "error")
+        #expect(try await CannedServer(answers: [Self.found]).result(of: increment) == .unknown)
         let busy = [Self.found] + [String](repeating: Self.changed, count: 9)
-        #expect(try await Server(answers: busy).result(of: increment).name == "error")
+        #expect(try await CannedServer(answers: busy).result(of: increment).name == "error")
     }
 
     @Test(
@@ -67,7 +67,7 @@ import Testing
 }
 
 /// A server that answers each request with the next of its texts. When it has no more, it closes the connections.
-private final class Server: Sendable {
+private final class CannedServer: Sendable {
     private let state: Mutex<(answers: [String], questions: [String], connections: Int)>
     private let channel = Mutex<(any Channel)?>(nil)
     private let client: EtcdClient
@@ -109,9 +109,9 @@ private final class Answering: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
-    private let server: Server
+    private let server: CannedServer
 
-    init(_ server: Server) { self.server = server }
+    init(_ server: CannedServer) { self.server = server }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         guard let answer = server.answer(to: String(buffer: unwrapInboundIn(data))) else {

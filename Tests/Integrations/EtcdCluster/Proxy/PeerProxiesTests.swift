@@ -1,17 +1,17 @@
-import TestSupport
 import ClusterControl
 import ClusterTime
 import RaftCore
 import RaftEvents
 import Testing
+import TestSupport
 
 @testable import EtcdCluster
 
 @Suite("the proxies between members", .ownThreads, .timeLimit(.minutes(2)))
 struct PeerProxiesTests {
-    private let stage: Stage
+    private let stage: ProxiedMembers
 
-    init() throws { stage = try Stage() }
+    init() throws { stage = try ProxiedMembers() }
 
     // MARK: - Streams
 

@@ -1,9 +1,9 @@
 import Dashboard
-import EffectRunner
 import DashboardState
-import ScreenContent
+import EffectRunner
 import RaftCore
 import RaftEvents
+import ScreenContent
 import ScreenSupport
 
 // The checks of what the console and the sentence answer to a move.
@@ -25,7 +25,7 @@ extension FactChecker {
         let isPlain = !model.moment.isPast && model.run.activity.savesCluster
         return Question(
             witness: isPlain ? session.cluster.map { AnswerWitness($0, wiped: wiped) } : nil, line: session.line,
-            clusterNumber: model.run.number, index: model.run.chronicle.timeline.endIndex,
+            clusterNumber: model.run.number, index: model.run.derived.timeline.endIndex,
             state: session.present, wasFreeUse: model.run.activity.isFreeUse)
     }
 
@@ -47,7 +47,7 @@ extension FactChecker {
         guard question.witness != nil, question.clusterNumber == moment.run.number,
             !moment.isPast, !moment.hidesWords, moment.display.hasSentence
         else { return }
-        let kinds = moment.run.chronicle.timeline[question.index...].map(\.kind)
+        let kinds = moment.run.derived.timeline[question.index...].map(\.kind)
         guard kinds.contains(where: { if case .command = $0 { true } else { false } }),
             !kinds.contains(where: { if case .began = $0 { true } else { false } })
         else { return }

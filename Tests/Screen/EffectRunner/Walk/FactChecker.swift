@@ -1,8 +1,8 @@
 import Canvas
+import Drawing
 import EffectRunner
 import Homework
 import Lessons
-import Drawing
 import RaftAudit
 import RaftCore
 import RaftEvents
@@ -51,7 +51,7 @@ final class FactChecker {
             nextIndex = 0
             checkedIndex = -1
         }
-        var new = Array(run.chronicle.timeline[nextIndex...])
+        var new = Array(run.derived.timeline[nextIndex...])
         nextIndex += new.count
         if let start = new.lastIndex(where: { if case .began = $0.kind { true } else { false } }) {
             new.removeFirst(start)
@@ -61,7 +61,7 @@ final class FactChecker {
             events += new
             newsWitness.observe(cluster)
             // A script gives its next command before the events are read, so the nodes are a step ahead of them.
-            if run.activity.isScript, run.presentation?.ending == nil { skipTurns() }
+            if run.activity.isScript, run.activeLesson?.ending == nil { skipTurns() }
             report(eventWitness.falsehoods(among: new, in: cluster).map { "event \($0)" }, in: session)
             report(new.compactMap { brokenPromise(in: $0, run.present) } + falseFindings(of: run), in: session)
             checkNewLines(in: session)
@@ -85,11 +85,11 @@ final class FactChecker {
 
     /// Checks the lines that the latest events have added to the history.
     private func checkNewLines(in session: SimulatedSession) {
-        let chronicle = session.model.run.chronicle
+        let derived = session.model.run.derived
         // The lines from before a branch were checked on other nodes.
-        let first = checkedIndex < 0 ? chronicle.timeline.endIndex : checkedIndex + 1
-        checkedIndex = chronicle.timeline.endIndex - 1
-        for line in chronicle.narrator.history.lines.suffix(8) where line.index >= first {
+        let first = checkedIndex < 0 ? derived.timeline.endIndex : checkedIndex + 1
+        checkedIndex = derived.timeline.endIndex - 1
+        for line in derived.historyBuilder.history.lines.suffix(8) where line.index >= first {
             report(falsehoods(in: line.news), in: session)
         }
     }
@@ -101,32 +101,32 @@ final class FactChecker {
         guard let cluster = session.cluster, cluster.isSettled, session.time >= settledAt else { return }
         check(session, against: cluster)
         read(session)
-        report(HistoryWitness.omissions(in: session.model.run.chronicle.narrator.history, of: events), in: session)
+        report(HistoryWitness.omissions(in: session.model.run.derived.historyBuilder.history, of: events), in: session)
     }
 
     /// Compares a task's screen with its whole script, played from the start, and with `grade`.
     private func lookAtTask(in session: SimulatedSession) {
         session.awaitMove()
         session.wait(0.3)
-        guard let workbench = session.stage.workbench, let task = session.task else { return }
-        let own = (try? workbench.draft.script()).map { workbench.assignment.attempt($0) }
-        guard var whole = task.showing == nil ? own : workbench.attempt.with(seed: 1) else { return }
+        guard let taskDriver = session.clusterManager.taskDriver, let task = session.task else { return }
+        let own = (try? taskDriver.draft.script()).map { taskDriver.assignment.attempt($0) }
+        guard var whole = task.showing == nil ? own : taskDriver.attempt.with(seed: 1) else { return }
         clusterNumber = nil
         events = []
         whole.play { events.append($0) }
-        if events != Array(session.model.run.chronicle.timeline[0...]) {
+        if events != Array(session.model.run.derived.timeline[0...]) {
             report(["the moves have other events than the whole script"], in: session)
         }
         check(session, against: whole.cluster)
         read(session)
-        report(HistoryWitness.omissions(in: session.model.run.chronicle.narrator.history, of: events), in: session)
+        report(HistoryWitness.omissions(in: session.model.run.derived.historyBuilder.history, of: events), in: session)
         guard task.showing == nil else { return }
         if task.isDeadEnd { deadEnds.insert(task.name + task.script) }
         if whole.isPassed, deadEnds.contains(where: (task.name + task.script).hasPrefix) {
             report(["a dead end was solved"], in: session)
         }
         guard task.kind == .task, task.isSolved || whole.isPassed else { return }
-        if task.isSolved != (try? Assessment(of: whole.script, by: workbench.assignment.task))?.isPassed {
+        if task.isSolved != (try? Assessment(of: whole.script, by: taskDriver.assignment.task))?.isPassed {
             report(["the screen and grade disagree"], in: session)
         }
     }
@@ -165,7 +165,7 @@ final class FactChecker {
             denied[node] = denied[node] ?? cluster.now
         }
         let run = session.model.run
-        let start = run.prologueEnd > 0 ? run.chronicle.firstMoment : nil
+        let start = run.prologueEnd > 0 ? run.derived.firstMoment : nil
         let truth = Truth(cluster, events: events, start: start, at: run.now)
         report(truth.falsehoods(in: picture) + unnamed(truth.absentVoters, in: session), in: session)
         for claim in picture.headline.claims { noteDenial(in: claim, run.present) }

@@ -1,5 +1,5 @@
-import Lessons
 import DashboardState
+import Lessons
 import RaftCore
 import RaftEvents
 import Script
@@ -67,8 +67,8 @@ struct MoveSource {
     }
 
     /// Returns what the user does next, and the pause after it.
-    mutating func moves(in model: Model) -> [Move] {
-        let pause = Move.wait(random.choice([0.5, 1.5, 4, 12]))
+    mutating func moves(in model: Model) -> [UserMove] {
+        let pause = UserMove.wait(random.choice([0.5, 1.5, 4, 12]))
         if model.moment.isFrozen, !model.moment.isStaged, model.overlays.top == nil, random.chance(0.5) {
             return Array(repeating: .key("Right"), count: 6)
         }
@@ -92,33 +92,33 @@ struct MoveSource {
     }
 
     /// Returns a look back, and a change there.
-    private mutating func whatIf(in model: Model) -> [Move] {
-        let write: [Move] = random.chance(0.5) ? [.key("="), .wait(random.choice([1, 5]))] : []
+    private mutating func whatIf(in model: Model) -> [UserMove] {
+        let write: [UserMove] = random.chance(0.5) ? [.key("="), .wait(random.choice([1, 5]))] : []
         let back = Array(
-            repeating: Move.key(random.choice(["Shift-Left", "Left"])), count: random.choice([1, 2, 3, 5]))
-        let picks = Array(repeating: Move.key("*"), count: random.choice([1, 2, 3]))
-        let changes: [[Move]] = [
+            repeating: UserMove.key(random.choice(["Shift-Left", "Left"])), count: random.choice([1, 2, 3, 5]))
+        let picks = Array(repeating: UserMove.key("*"), count: random.choice([1, 2, 3]))
+        let changes: [[UserMove]] = [
             [.key("X"), .wait(12)], picks + [.key(random.choice(["x", "x", "d", "D", "c"])), .wait(1), .key("Space")],
             [line(of: random.choice(favourites), in: model)], keys(among: Action.nodes + Action.links, in: model),
         ]
         return (model.overlays.top == nil ? [] : [.key("Esc")]) + write + back + random.choice(changes)
     }
 
-    mutating func line(of form: String, in model: Model) -> Move {
+    mutating func line(of form: String, in model: Model) -> UserMove {
         let line = writer.line(of: form, in: model.present)
         return random.chance(0.4) ? .console(line) : .prompt(line)
     }
 
     /// Returns the keys of one action, as the help shows them: `x`, `r r`, or `c` and digits.
-    private mutating func keys(among actions: [Action], in model: Model) -> [Move] {
-        let escape: [Move] = model.overlays.isTyping ? [.key("Esc")] : []
+    private mutating func keys(among actions: [Action], in model: Model) -> [UserMove] {
+        let escape: [UserMove] = model.overlays.isTyping ? [.key("Esc")] : []
         let possible = actions.filter { !$0.keys.isEmpty && $0.exists(model.moment) }
         guard !possible.isEmpty else { return escape }
         let action = random.choice(possible)
         let key = random.choice(action.keys)
-        let press = MoveSource.keyNames.filter { Key(named: $0) == key }.map(Move.key)
+        let press = MoveSource.keyNames.filter { Key(named: $0) == key }.map(UserMove.key)
         if action.help.form.hasSuffix(" 1-9") {
-            let digit: [Move] = [.key("\(random.choice([1, 2, 3, 5]))"), .wait(0.5)]
+            let digit: [UserMove] = [.key("\(random.choice([1, 2, 3, 5]))"), .wait(0.5)]
             return escape + press + Array(repeating: digit, count: random.choice([1, 2, 3, 4])).joined()
         }
         return escape + press + (action.help.form.wholeMatch(of: /(.) \1/) == nil ? [] : press)

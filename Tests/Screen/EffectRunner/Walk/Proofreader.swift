@@ -1,11 +1,11 @@
 import Canvas
-import Futures
-import KeyValue
 import DashboardState
 import Drawing
-import ScreenContent
+import Futures
+import KeyValue
 import RaftCore
 import RaftEvents
+import ScreenContent
 import ScreenSupport
 
 /// Reads the characters on the screen, and compares their English with the events up to the moment that they show.
@@ -119,7 +119,7 @@ struct Proofreader {
     }
 
     private var board: Checks {
-        guard let presentation = moment.presentation, let typed = presentation.typed, presentation.ending != nil else {
+        guard let activeLesson = moment.activeLesson, let typed = activeLesson.typed, activeLesson.ending != nil else {
             return [:]
         }
         let last = typed.given.logs.joined().max() ?? .zero
@@ -134,7 +134,7 @@ struct Proofreader {
             "a node lacks its typed name": moment.run.names.keys.contains { id in
                 spoken.contains { $0.contains("\(id)") && !$0.contains("\(id) S") && !$0.contains("←n") }
             },
-            "the board's unseen history has left marks": presentation.interference == .none && timeline.contains("■"),
+            "the board's unseen history has left marks": activeLesson.interference == .none && timeline.contains("■"),
             "the marks and the label are about different requests": picture.messages.contains(where: isMarkedElsewhere),
         ]
     }

@@ -1,12 +1,12 @@
 import Canvas
 import Dashboard
+import DashboardState
 import EffectRunner
 import KeyValue
-import DashboardState
-import ScreenContent
 import RaftCore
 import RaftEvents
 import RaftSimulator
+import ScreenContent
 import ScreenSupport
 
 @testable import Drawing

@@ -6,7 +6,7 @@ struct Walk: CustomStringConvertible {
     var seed: UInt64
     /// The term and the number of entries with which the nodes start.
     var age: Int = 0
-    var moves: [Move] = []
+    var moves: [UserMove] = []
 
     private static let separator = " ¦ "
 
@@ -36,14 +36,14 @@ extension Walk {
         guard let start = parts.first?.wholeMatch(of: /(\d) nodes, seed (\d+)(?:, age (\d+))?/),
             let nodes = Int(start.1), let seed = UInt64(start.2)
         else { return nil }
-        let moves = parts.dropFirst().compactMap { Move($0) }
+        let moves = parts.dropFirst().compactMap { UserMove($0) }
         guard moves.count == parts.count - 1 else { return nil }
         self.init(nodes: nodes, seed: seed, age: start.3.flatMap { Int($0) } ?? 0, moves: moves)
     }
 }
 
 /// One thing that a user does.
-enum Move: Hashable, CustomStringConvertible {
+enum UserMove: Hashable, CustomStringConvertible {
     /// A key, by its name.
     case key(String)
     /// A line in the console, or at the prompt for one command.

@@ -1,10 +1,10 @@
 import Canvas
 import Dashboard
+import DashboardState
 import EffectRunner
 import Effort
 import Foundation
 import Lessons
-import DashboardState
 import RaftCore
 import RaftEvents
 import Script

@@ -1,16 +1,16 @@
 import Canvas
 import ClusterControl
+import DashboardState
+import Drawing
 import EffectRunner
 import Lessons
-import DashboardState
-import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents
 import RaftSimulator
+import ScreenContent
 import ScreenSupport
 import Script
-import Drawing
 
 @testable import Dashboard
 
@@ -49,7 +49,7 @@ final class Walker {
     /// True in free use of the nodes that stand in for real ones.
     private var isHome: Bool { model.run.activity.isFreeUse && !model.run.isWhatIf }
 
-    func make(_ move: Move) {
+    func make(_ move: UserMove) {
         walk.moves.append(move)
         let left = isHome && model.run.isUsed ? session.cluster : nil
         let state = left.map { Truth($0, events: []).summary }
@@ -72,7 +72,7 @@ final class Walker {
         case .leave: leave()
         }
         if isHome { own = nil } else if let left, let state { own = (left, state) }
-        session.wait(atMost: 60) { self.session.presentation.map { $0.typed == nil || $0.ending != nil } ?? true }
+        session.wait(atMost: 60) { self.session.activeLesson.map { $0.typed == nil || $0.ending != nil } ?? true }
         if own != nil, !model.moment.hasOwnCluster,
             ![.suspended(.questioned), .suspended(.real)].contains(model.moment.exit)
         {
@@ -93,7 +93,7 @@ final class Walker {
         guard let cluster = session.cluster, model.moment.isLive, !model.moment.isFrozen else { return }
         for line in lines {
             guard case .command(let command)? = try? PromptLine(parsing: line, nodes: 9, names: [:]) else { continue }
-            _ = try? session.stage.cluster?.perform(command, given: session.present)
+            _ = try? session.clusterManager.cluster?.perform(command, given: session.present)
         }
         let end = cluster.now + .milliseconds(2)
         var events: [Event] = []

@@ -1,7 +1,7 @@
 import DashboardState
+import Drawing
 import ScreenContent
 import Script
-import Drawing
 
 // The actions that all panes share.
 
@@ -61,7 +61,7 @@ extension Model {
         if run.isWhatIf {
             advise("\(moment.recipe(for: .exit)) leaves the what-if")
         } else if run.activity.isScript {
-            let effect = run.presentation?.typed == nil ? "ends the lesson" : "leaves these logs"
+            let effect = run.activeLesson?.typed == nil ? "ends the lesson" : "leaves these logs"
             advise("\(moment.recipe(for: .exit)) \(effect)")
         } else {
             setup.display.showsDetails = false

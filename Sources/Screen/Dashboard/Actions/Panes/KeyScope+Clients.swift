@@ -1,9 +1,9 @@
 import DashboardState
 import Drawing
-import ScreenContent
 import RaftAudit
 import RaftCore
 import RaftEvents
+import ScreenContent
 
 extension KeyScope {
     static let clients = KeyScope(
@@ -44,7 +44,7 @@ extension KeyScope {
 
 extension Moment {
     /// In a lesson, the keys that zoom belong to the presenter's clicker.
-    fileprivate var canZoomChart: Bool { !activity.isScript || presentation?.isSilent == true }
+    fileprivate var canZoomChart: Bool { !activity.isScript || activeLesson?.isSilent == true }
 
     fileprivate var listsCalls: Bool { layout.enlarged != nil && !run.shownCalls.operations.isEmpty }
 
@@ -63,14 +63,14 @@ extension Model {
         guard let index = calls.chosenEvent else {
             return advise("there is no call to explain: \(moment.recipe(for: .write)) writes a value")
         }
-        guard run.chronicle.timeline.indices.contains(index) else { return say("the cause is no longer kept") }
+        guard run.derived.timeline.indices.contains(index) else { return say("the cause is no longer kept") }
         overlays.open(.why(WhyPage(moment).causes(of: index)))
     }
 
     /// Shows a moment that the user has chosen in the chart. A fault or a repair within a column of it takes its place.
     mutating func showMoment(at time: Instant) {
         func distance(to other: Instant) -> Double { abs((other - time).seconds) }
-        let marks = run.chronicle.service.marks(since: time - ServiceLog.slotLength).map { $0.at }
+        let marks = run.derived.service.marks(since: time - ServiceLog.slotLength).map { $0.at }
         let near = marks.filter { distance(to: $0) < ServiceLog.slotLength.seconds }
         guard run.showMoment(at: near.min { distance(to: $0) < distance(to: $1) } ?? time) else {
             return reject("that moment is no longer kept: choose one where the time axis is a solid line")

@@ -1,7 +1,7 @@
 import DashboardState
 import Drawing
-import ScreenContent
 import RaftCore
+import ScreenContent
 
 extension KeyScope {
     static let logs = KeyScope(
