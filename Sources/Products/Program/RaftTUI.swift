@@ -9,7 +9,7 @@ package struct RaftTUI: ParsableCommand {
         abstract: "A real Raft cluster in one terminal.",
         usage: "raft-tui [<subcommand>] [<options>]",
         discussion: "Without a subcommand, the dashboard opens. raft-tui open --help lists its options.",
-        version: "raft-tui 0.8.0",
+        version: "raft-tui 0.9.0",
         groupedSubcommands: [
             CommandGroup(name: "General", subcommands: [Open.self, RunScript.self, Rules.self, ShowHelp.self]),
             CommandGroup(name: "Testers'", subcommands: [Simulate.self, Explore.self, Soak.self, Bench.self]),
