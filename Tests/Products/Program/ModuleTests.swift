@@ -3,12 +3,14 @@ import Testing
 
 /// What the modules may import.
 struct ModuleTests {
-    /// A file of a module, with the modules that it imports.
+    /// A file of a module, with the modules that it imports and the types that it declares.
     private struct Source {
         var layer: String
         var module: String
         var name: String
         var imports: [String]
+        /// The names of its top-level types.
+        var types: [String]
     }
 
     private static let root = ManualPage.root
@@ -23,12 +25,22 @@ struct ModuleTests {
         let names = FileManager.default.enumerator(atPath: folder)?.compactMap { $0 as? String } ?? []
         return try names.filter { $0.hasSuffix(".swift") }.map { name in
             let text = try String(contentsOfFile: folder + name, encoding: .utf8)
-            let imports = text.utf8.split(separator: 10).prefix(40).map { String(Substring($0)) }
+            let lines = text.utf8.split(separator: UInt8(ascii: "\n"))
+            let types = lines.compactMap(topLevelType)
+            let imports = lines.prefix(40).map { String(Substring($0)) }
                 .filter { $0.contains("import ") }
                 .compactMap { $0.wholeMatch(of: /\s*(?:@\w+ |internal |public )*import (\w+)/).map { String($0.1) } }
             let folders = name.split(separator: "/").map(String.init)
-            return Source(layer: folders[0], module: folders[1], name: name, imports: imports)
+            return Source(layer: folders[0], module: folders[1], name: name, imports: imports, types: types)
         }
+    }
+
+    private static func topLevelType(declaredIn line: Substring.UTF8View) -> String? {
+        guard line.first != UInt8(ascii: " "), line.first != UInt8(ascii: "/") else { return nil }
+        let keywords: Set<Substring> = ["actor", "class", "enum", "protocol", "struct", "typealias"]
+        let words = Substring(line).split { !$0.isLetter && !$0.isNumber }
+        guard words.first != "import" else { return nil }
+        return words.drop { !keywords.contains($0) }.dropFirst().first.map(String.init)
     }
 
     @Test("each module depends on exactly the modules that its files import")
@@ -85,6 +97,23 @@ struct ModuleTests {
             let modules = layer.2.matches(of: /(?m)^        \.?\w+\(\s*(?:name: )?"([\w-]+)"/).map(\.1)
             #expect(Set(box.2.split { ", ".contains($0) }) == Set(modules), "\(layer.1)")
         }
+    }
+
+    @Test("the layer Terminal knows nothing of Raft")
+    func terminal() throws {
+        let sources = try sources()
+        let layers = Dictionary(sources.map { ($0.module, $0.layer) }) { first, _ in first }
+        let imported = sources.filter { $0.layer == "Terminal" }.flatMap(\.imports).compactMap { layers[$0] }
+        #expect(Set(imported) == ["System", "Terminal"])
+    }
+
+    @Test("no two top-level types have the same name")
+    func typeNames() throws {
+        // The page has its own version of the module Platform.
+        let sources = try sources().filter { $0.name != "Products/WebPage/Runtime/Platform.swift" }
+        let types = sources.flatMap(\.types)
+        #expect(types.contains("Raft") && types.contains("TerminalSession"))
+        #expect(Dictionary(grouping: types) { $0 }.filter { $0.value.count > 1 }.keys.sorted() == [])
     }
 
     @Test("no module imports one of a higher layer")
