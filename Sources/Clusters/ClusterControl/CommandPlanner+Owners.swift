@@ -6,6 +6,10 @@ import RaftEvents
 //
 // A command of the user can cover the fault of chaos. So `kill 2` succeeds if chaos has killed n2 already. It needs no
 // order then, but the fault becomes the user's: chaos won't repair it, and `undo` will.
+//
+// A saved script has no owners, so its replay takes chaos's faults for the user's. Where a command would then mean
+// something else, the planner adds equivalent commands to its event, and the script has those. Traces store neither the
+// owner nor these commands.
 
 extension CommandPlanner {
     /// The faults as they will be when chaos has repaired its own.

@@ -12,6 +12,8 @@ enum RequestPart {
 }
 
 /// Keeps the bytes that a client has sent, and divides them into requests on demand (RFC 9112, 6.3).
+///
+/// SwiftNIO decodes only the heads, because it doesn't limit all the bytes that it keeps.
 struct RequestReader {
     private enum Place {
         case head

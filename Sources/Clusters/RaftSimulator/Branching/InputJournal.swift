@@ -3,6 +3,10 @@ import RaftEvents
 import RaftReplica
 
 /// Writes the past of real nodes, from the entries that their threads have recorded.
+///
+/// Real nodes never stop for a checkpoint. `NodeHost` records each turn's inputs and outputs, and `ClientHost` records
+/// each client's state after the client has acted. `EventQueue` adds a record under the same lock as the record's
+/// events, before any message leaves. So every prefix of the journal is consistent.
 package final class InputJournal {
     private final class Chapter: Recording {
         private let checkpoint: RecordedState

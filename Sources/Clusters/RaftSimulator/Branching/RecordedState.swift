@@ -8,6 +8,9 @@ import RaftReplica
 ///
 /// It follows the cluster all the time, so it must be cheap. That is why it runs no Raft. It knows a node as the last
 /// copy of its replica and the turns since then, and repeats these only for a branch.
+///
+/// Each node records such a copy once in each chapter. A branch turns the disks' contents into simulated files, and
+/// schedules the unfinished work, such as messages in transit.
 struct RecordedState {
     typealias Plan = (planner: CommandPlanner, orders: [Order])
 

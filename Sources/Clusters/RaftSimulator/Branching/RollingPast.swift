@@ -11,6 +11,9 @@ protocol Recording: AnyObject {
 ///
 /// It consists of chapters, each with a ``Recording``. So a branch repeats the inputs of one chapter, however old the
 /// cluster is, and the oldest chapter can be dropped. A branch inherits the chapters before its moment.
+///
+/// Checkpoints share the contents of entries and values with the nodes, so those bytes count towards the limit only
+/// once, when they are written.
 package final class RollingPast: ClusterPast {
     private struct Chapter {
         var moments: Range<UInt64>

@@ -23,6 +23,10 @@ package enum Successor: Equatable, Sendable {
 }
 
 /// All that the model has decided about one change of clusters. ``DashboardMessage/replaced(_:_:faults:)`` repeats it.
+///
+/// The model changes only on that reply, and further input waits for it. If a what-if or a demonstration must end
+/// first, the reply to that replacement asks for the next one. The test table `replacements.txt` has the result of each
+/// way.
 package struct Replacement: Equatable, Sendable {
     package struct Suspension: Equatable, Sendable {
         /// The number by which ``Successor/bringBack(_:)`` and ``Effect/close(_:)`` name the cluster.

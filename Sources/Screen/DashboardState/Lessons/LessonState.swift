@@ -1,4 +1,6 @@
 /// The state of a lesson: how far its script is, and what the user has done to its cluster.
+///
+/// One function, `apply`, makes all transitions. The test table `lesson-states.txt` lists what each key leads to.
 package struct LessonState: Hashable, Sendable {
     package enum Phase: Hashable, Sendable {
         /// The steps before the first shown one are being repeated.

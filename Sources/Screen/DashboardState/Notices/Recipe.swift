@@ -4,6 +4,8 @@ import ScreenContent
 import Script
 
 /// The input that leads from the present screen to a goal that a hint promises.
+///
+/// `RecipeTests` follows each goal's recipe from a state in which its hint appears.
 package struct Recipe: Hashable, Sendable {
     package enum Goal: Hashable, Sendable, CaseIterable {
         case write, undo, revival, oldCluster, threeNodes

@@ -5,6 +5,9 @@ import RaftEvents
 import ScreenContent
 
 /// An earlier moment that the screen shows.
+///
+/// It is a copy of the state at that event. Playing the past applies the timeline's next events to the copy, so the
+/// cluster takes no part.
 package struct PastMoment: Sendable {
     /// The timeline index of the last event that had happened by then.
     package var index: Int

@@ -10,6 +10,16 @@ import RaftEvents
 import Script
 
 /// A task with the student's script. It carries out the student's orders, and collects the messages for the screen.
+///
+/// Only the script is saved, and all else is computed from it. A move goes through these steps:
+///
+/// 1. `Assignment` turns the move into lines of the script.
+/// 2. The new lines are simulated at once, on a copy of the current `Attempt`.
+/// 3. If they are accepted, they are added to the `Draft`.
+/// 4. ``PendingEvents`` passes the simulated events to the screen, at the automatic pace.
+/// 5. The ``IncrementalGrader`` checks the goals. It simulates the other seeds only if the first seed passes.
+///
+/// After an undo or an edit, ``TaskCatchUp`` simulates the whole script again.
 package final class TaskDriver {
     package let assignment: Assignment
     package private(set) var draft: Draft

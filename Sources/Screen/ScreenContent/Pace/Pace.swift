@@ -6,6 +6,8 @@ import RaftEvents
 /// Lessons, free use and replays have the same one, in a terminal and in a browser.
 ///
 /// Only news slows the clock: while its messages cross, and while its line waits until the one before has been read.
+///
+/// The slowdown emits no event, so a trace records only the speed that the user or the lesson has chosen.
 package struct Pace: Sendable {
     /// How far the pace may influence the clock.
     package enum Control: Comparable, Sendable {

@@ -8,6 +8,9 @@ import RaftEvents
 import RealNode
 
 /// A run of the dashboard, as `--resume` needs it. Files of earlier versions lack the optional fields.
+///
+/// Real nodes restart from copies of their files, and the user's faults are applied again. Simulated nodes have no
+/// files, so they replay the session's script without waiting, and with only the beginning of each load.
 package struct SavedRun: Codable {
     /// The user's own cluster.
     package struct Cluster: Codable {

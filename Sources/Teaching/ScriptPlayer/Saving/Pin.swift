@@ -8,6 +8,9 @@ import Script
 ///
 /// A pause can't do that, because a replay has other latencies. So the lines hold the links whose messages of a ``Round``
 /// hadn't arrived, start the round, and wait for the other messages. Nothing can go further until the links are released.
+///
+/// A script with pins fails if its replay turns out differently. Scripts for links, reloads and `--resume` have no
+/// pins, because restoring a session must not fail.
 struct Pin {
     /// The steps of the transcript that these lines replace.
     var steps: ClosedRange<Int>
