@@ -24,14 +24,26 @@ struct DocumentationTests {
         }
     }
 
-    @Test("the manual's index leads to every page, and the README to the index")
+    @Test("the README leads to every page of the manual")
     func index() throws {
-        let folder = "assets/docs/"
-        let index = try ManualPage(ManualPage.root.appending(path: folder + "README.md"))
-        for page in ManualPage.all where page.description.hasPrefix(folder) && page.description != index.description {
-            #expect(index.prose.contains("](\(page.description.dropFirst(folder.count)))"), "\(page)")
+        let readme = try ManualPage(ManualPage.root.appending(path: "README.md")).prose
+        let pages = ManualPage.all.filter { $0.description.hasPrefix("assets/docs/") }
+        #expect(pages.count > 10)
+        for page in pages { #expect(readme.contains("](\(page))"), "\(page)") }
+    }
+
+    @Test("each Swift file that a page for contributors names exists")
+    func namedFiles() throws {
+        let files = ["Sources", "Tests"].flatMap { folder in
+            let paths = FileManager.default.subpaths(atPath: ManualPage.root.appending(path: folder).path) ?? []
+            return paths.map { "/\(folder)/\($0)" }
         }
-        #expect(try ManualPage(ManualPage.root.appending(path: "README.md")).prose.contains("](\(index))"))
+        let pages = ManualPage.all.filter { $0.description.lowercased().contains("contribut") }
+        let names = pages.flatMap { $0.text.matches(of: /`(\w[\w\/+]*\.swift)`/).map { "/" + $0.1 } }
+        #expect(names.count > 10)
+        for name in Set(names) where name != "/Package.swift" {
+            #expect(files.contains { $0.utf8.reversed().starts(with: name.utf8.reversed()) }, "\(name)")
+        }
     }
 
     @Test("the manual lists exactly the exam's scenarios")

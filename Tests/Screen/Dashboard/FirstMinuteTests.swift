@@ -115,7 +115,8 @@ struct FirstMinuteTests {
     @Test("the README teaches each of the keys with which the help begins, and none twice")
     func lectureKeys() throws {
         let file = URL(filePath: #filePath).appending(path: "../../../../README.md").standardized
-        let taught = try String(contentsOf: file, encoding: .utf8).matches(of: /`([^`\n]+)`/).map { String($0.1) }
+        let text = try String(contentsOf: file, encoding: .utf8).replacing("\\|", with: "|")
+        let taught = text.matches(of: /`([^`\n]+)`/).map { String($0.1) }
         let names = ActionList().buttons(at: dashboard().model.moment).map(\.name)
         for key in ["=", "&", ">", "x", "X", "|", "H", "M", "Space", "Left", "e", "s"] {
             #expect(names.contains(key) && taught.count { $0 == key } == 1, "\(key)")

@@ -38,32 +38,42 @@ shoot() { # NAME
     wait_for 'screenshot saved to'
 }
 
-# The animation: a write, the leader's death and return, and a partition.
+# The animation: a write, the leader's death and return, and a partition that is healed.
 recording=$(mktemp)
+presses=$(mktemp)
+press_and_note() { # KEY MEANING
+    printf '%s\t%s\t%s\n' "$(date +%s.%N)" "$1" "$2" >>"$presses"
+    press "$1"
+}
 open_dashboard 80 24
-wait_for 'n1 leads term'
+wait_for 'leader n. can commit'
 sleep 2
 type_line "record $recording"
-press '='
-wait_for 'answered set x'
+began=$(date +%s.%N)
 sleep 0.5
-press X
-wait_for 'won term 2'
+press_and_note = 'write a value'
+wait_for 'answered set x'
 sleep 1
-press x
-wait_for 'started again'
+press_and_note X 'kill the leader'
+wait_for 'won term'
 sleep 1.5
-press '|'
-sleep 0.7
-press '|'
-wait_for 'won term 3'
-sleep 1
+press_and_note x 'revive it'
+wait_for 'started again'
+sleep 2
+press_and_note '|' 'preview a partition'
+sleep 1.2
+press_and_note '|' 'partition the network'
+wait_for 'two leaders'
+sleep 2.5
+press_and_note H 'heal the network'
+wait_for '^ The leader n. can commit\. *$'
+sleep 2
 type_line 'record off'
 wait_for 'Recording saved'
-Tests/Tools/Screenshots/animate.py "$recording" assets/dashboard.gif
-rm "$recording"
+Tests/Tools/Screenshots/animate.py "$recording" "$presses" "$began" assets/dashboard.gif
+rm -f "$recording" "$recording.1" "$presses"
 
-# The README's demo of traffic: a follower dies, then the leader, and then a third node.
+# The guide's demo of traffic: a follower dies, then the leader, and then a third node.
 open_dashboard 120 40
 press '&'
 sleep 4

@@ -27,8 +27,7 @@ let package = Package(
 END
 mkdir -p Sources/counter
 page="$directory/raft-tui/assets/docs/reference/library.md"
-# shellcheck disable=SC2016 # The backquotes are Markdown's.
-sed -n '/^```swift$/,/^```$/p' "$page" | grep -v '^```' >Sources/counter/main.swift
+cp "$root/Tests/Raft/RaftCore/EndToEnd/counter/main.swift" Sources/counter
 # Each module in one compiler run, without an index and debug information, because the build is used once.
 once=(--quiet --disable-index-store -debug-info-format none -Xswiftc -wmo -Xswiftc -num-threads -Xswiftc 1)
 if "${@:-swift}" build --build-system native --version >/dev/null 2>&1; then once+=(--build-system native); fi
