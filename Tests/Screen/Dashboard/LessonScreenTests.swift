@@ -49,10 +49,10 @@ struct LessonScreenTests {
         var brokenSteps: Set<Int> = []
         while played.next() != nil {
             let moment = played.model.moment
-            if SafetyVerdict(moment).safety == .broken { brokenSteps.insert(try #require(moment.activeLesson).step) }
+            if ShownVerdict(moment).safety == .broken { brokenSteps.insert(try #require(moment.activeLesson).step) }
         }
         var model = played.model
-        #expect(!brokenSteps.isEmpty && SafetyVerdict(model.moment).safety == .holds)
+        #expect(!brokenSteps.isEmpty && ShownVerdict(model.moment).safety == .holds)
         for step in (1..<(try #require(model.moment.activeLesson).step)).reversed() {
             _ = model.update(.key(.character("p")))
             #expect(model.moment.activeLesson?.step == step)

@@ -39,7 +39,7 @@ struct ResumeTests {
     @Test("a broken cluster stays broken through several resumes and in a what-if, until a reset")
     func broken() throws {
         var session = sessionWithSkippedRule(holdsTimers: false)
-        try #require(SafetyVerdict(session.model.moment).safety == .broken)
+        try #require(ShownVerdict(session.model.moment).safety == .broken)
         for _ in 1...2 { session = restarted(after: try saved(session)) }
         #expect(session.screen.contains("NOT SAFE") && session.screen.contains("it has broken Leader Completeness"))
         session.command("expect safe")
@@ -58,16 +58,16 @@ struct ResumeTests {
     @Test("a skipped rule whose harm hasn't shown yet leaves the resumed cluster without proof")
     func skippedRule() throws {
         let session = sessionWithSkippedRule(holdsTimers: true)
-        try #require(SafetyVerdict(session.model.moment).safety == .holds)
+        try #require(ShownVerdict(session.model.moment).safety == .holds)
         let again = restarted(after: try saved(restarted(after: try saved(session))))
-        #expect(SafetyVerdict(again.model.moment).safety == .unproven("earlier run unchecked"))
+        #expect(ShownVerdict(again.model.moment).safety == .unproven("earlier run unchecked"))
     }
 
     @Test("a cluster that was safe stays so")
     func safe() throws {
         let session = SimulatedSession(nodes: 3)
         session.command("set mine 1", "kill leader")
-        let verdict = SafetyVerdict(restarted(after: try saved(session)).model.moment)
+        let verdict = ShownVerdict(restarted(after: try saved(session)).model.moment)
         #expect(verdict.safety == .holds && verdict.calls == .linearizable && !verdict.isCommitLost)
     }
 

@@ -99,7 +99,7 @@ extension StatusLine {
 
     /// The first item is always shown. A `?` means that not everything was checked.
     private var verdictItems: [Item] {
-        let verdict = SafetyVerdict(moment)
+        let verdict = ShownVerdict(moment)
         let alarms = verdict.alarms.enumerated().map {
             Item.pill($1, Style.fault.filled, $0 == 0 ? .essential : .notable)
         }
@@ -117,7 +117,7 @@ extension StatusLine {
     }
 
     /// A standard window has the second verdict only if it is worse than the first.
-    private func items(for calls: SafetyVerdict.Calls, isSafe: Bool) -> [Item] {
+    private func items(for calls: ShownVerdict.Calls, isSafe: Bool) -> [Item] {
         if calls == .earlierStaleRead { return [.words("had stale read", .notable)] }
         guard mayUse("linearizab") else { return [] }
         let isWide = moment.sizeClass >= .wide

@@ -63,7 +63,7 @@ package struct StatusLine: View {
 
     /// The words of the items that report trouble.
     package var statusAlarms: [String] {
-        isOwnView ? [] : SafetyVerdict(moment).alarms + remarks.compactMap { $0.alarm }
+        isOwnView ? [] : ShownVerdict(moment).alarms + remarks.compactMap { $0.alarm }
     }
 
     var isOwnView: Bool { moment.lens?.hidesCluster == true }

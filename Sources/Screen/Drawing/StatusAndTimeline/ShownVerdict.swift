@@ -5,7 +5,7 @@ import RaftEvents
 import ScreenContent
 
 /// The audit's result at the moment on the screen.
-package struct SafetyVerdict: Hashable, Sendable {
+package struct ShownVerdict: Hashable, Sendable {
     /// The state of Raft's safety properties.
     package enum Safety: Hashable, Sendable {
         case holds
@@ -49,7 +49,7 @@ package struct SafetyVerdict: Hashable, Sendable {
 }
 
 extension Moment {
-    fileprivate var safety: SafetyVerdict.Safety {
+    fileprivate var safety: ShownVerdict.Safety {
         guard clusterState.shows(.messages) else {
             let alarms = Set(clusterState.nodes.flatMap { $0.report?.alarms ?? [] }).sorted()
             return alarms.isEmpty ? .unchecked : .alarms(alarms)
@@ -60,7 +60,7 @@ extension Moment {
         return isJudged ? .holds : .unproven(uncheckedPart)
     }
 
-    fileprivate var calls: SafetyVerdict.Calls {
+    fileprivate var calls: ShownVerdict.Calls {
         guard clusterState.shows(.messages) else { return .unproven }
         let audit = run.shownAudit.clients
         if audit.findings.contains(where: isShown) { return .notLinearizable }
