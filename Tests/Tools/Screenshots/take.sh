@@ -46,7 +46,7 @@ press_and_note() { # KEY MEANING
     press "$1"
 }
 open_dashboard 80 24
-wait_for 'leader n. can commit'
+wait_for 'and can commit'
 sleep 2
 type_line "record $recording"
 began=$(date +%s.%N)
@@ -66,7 +66,7 @@ press_and_note '|' 'partition the network'
 wait_for 'two leaders'
 sleep 2.5
 press_and_note H 'heal the network'
-wait_for '^ The leader n. can commit\. *$'
+wait_for '^ n. leads term .*, and can commit\. *$'
 sleep 2
 type_line 'record off'
 wait_for 'Recording saved'
