@@ -54,7 +54,7 @@ struct Frames {
     }
 
     /// Returns the next frame; `nil` if nothing has changed.
-    mutating func next(of screen: Screen, at link: PageLink?, on bench: Workbench?) -> JSON? {
+    mutating func next(of screen: Screen, at link: PageLink?, on bench: TaskDriver?) -> JSON? {
         guard isStale || screen.moment.isMoving else { return nil }
         if !screen.moment.needsCells { cells = CellFrames() }
         let frame = JSON(fields: [
@@ -77,7 +77,7 @@ struct Frames {
         JSON(parts: parts.filter { sent.updateValue($0.json.text, forKey: $0.name) != $0.json.text })
     }
 
-    private mutating func state(of screen: Screen, at link: PageLink?, on bench: Workbench?) -> JSON {
+    private mutating func state(of screen: Screen, at link: PageLink?, on bench: TaskDriver?) -> JSON {
         let events = screen.spokenNews(after: announced)
         announced = events.map { $0.index }.max() ?? announced
         return JSON(fields: [

@@ -110,7 +110,7 @@ struct Requests {
         case .isRushing: return session.map { JSON($0.isRushing) }
         case .frame:
             session?.animate()
-            return session.flatMap { $0.frames.next(of: $0.model.screen, at: $0.link, on: $0.workbench) }
+            return session.flatMap { $0.frames.next(of: $0.model.screen, at: $0.link, on: $0.taskDriver) }
         case .spoken: return session.map { JSON(strings: $0.frames.spokenLines(of: $0.model.screen)) }
         case .keys:
             let groups = session?.model.screen.allButtons ?? []
@@ -120,15 +120,15 @@ struct Requests {
         case .kept: session?.continueTask(with: text, isFromOtherWindow: numbers.first == 1)
         case .archive: session?.archive = text.isEmpty ? nil : text
         case .menus:
-            guard let workbench = session?.workbench else { return nil }
-            let menus = workbench.assignment.menus(for: workbench.attempt.state)
+            guard let taskDriver = session?.taskDriver else { return nil }
+            let menus = taskDriver.assignment.menus(for: taskDriver.attempt.state)
             return JSON(list: menus.map(JSON.init(menu:)))
         case .check:
-            guard let workbench = session?.workbench else { return nil }
-            let assessment = try Assessment(of: workbench.draft.script(), by: workbench.assignment.task)
+            guard let taskDriver = session?.taskDriver else { return nil }
+            let assessment = try Assessment(of: taskDriver.draft.script(), by: taskDriver.assignment.task)
             return JSON(fields: ["isPassed": JSON(assessment.isPassed), "lines": JSON(strings: assessment.lines)])
         case .workLink:
-            guard let link = session?.link, let work = session?.workbench?.draft.text else { return nil }
+            guard let link = session?.link, let work = session?.taskDriver?.draft.text else { return nil }
             return JSON(try PageLink(link.content, link.variant, work: work).description)
         case .link:
             let link = try PageLink(.script(text), seed: session?.link?.seed)
