@@ -231,6 +231,18 @@ struct CommandLineTests {
         try Program.run(["log", "/nowhere"], status: 2)
     }
 
+    @Test(
+        "a lesson leaves the values in a data directory alone",
+        arguments: [["lesson", "copies"], ["lecture"], ["faq", "7"]])
+    func lessonOnData(arguments: [String]) throws {
+        let directory = try TemporaryDirectory()
+        let data = ["--data-dir", directory.path + "/d"]
+        try Program.run(["run", "-"] + data, input: "cluster 1\nset x precious\n")
+        let ending = try Program.run(arguments + ["--plain"] + data, input: "\n\n", status: 2)
+        #expect(ending.errors.contains("/d isn't empty, and a lesson needs new nodes"))
+        try Program.run(["run", "-"] + data, input: "get x\nexpect result = ok precious\n")
+    }
+
     @Test("a data directory that is in use is rejected with its name")
     func inUse() throws {
         let directory = try TemporaryDirectory()

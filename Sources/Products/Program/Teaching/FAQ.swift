@@ -28,6 +28,7 @@ struct FAQ: DashboardCommand {
                 throw Failure("there is no question \(number): raft-tui faq lists them")
             }
             let script = try Lesson.read(answer.name, on: dashboard.on.outsideRaft)
+            try dashboard.requireEmptyDataDirectory()
             return try dashboard.open([(answer.name, script)], from: answer.firstStep)
         }
         IgnoredOptions(allBut: "--plain", because: "only a question's number opens the dashboard").report()

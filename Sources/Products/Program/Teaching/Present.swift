@@ -1,5 +1,6 @@
 import ArgumentParser
 import CommandLineIO
+import Essentials
 import Lessons
 import LiveCluster
 import Script
@@ -34,6 +35,7 @@ struct PresentLecture: DashboardCommand {
             IgnoredOptions(allBut: "--notes", "--on", because: "no dashboard opens").report()
             return try Console.print(page: Script.lectureNotes(on: chosen + encores.map(part)))
         }
+        try dashboard.requireEmptyDataDirectory()
         try dashboard.open(chosen, isPlan: true, encores: encores)
     }
 
@@ -95,6 +97,7 @@ struct PresentLesson: DashboardCommand {
         if try paper.print(script, lesson: name) { return }
         let isAlone = dashboard.on == .raft && !dashboard.audience && !dashboard.phones
         let shown = isAlone ? try Lesson(named: name)?.scriptForStudent() : nil
+        try dashboard.requireEmptyDataDirectory()
         try dashboard.open([(name, shown ?? script)], from: start.checked(for: script, isResumed: dashboard.isResumed))
     }
 
@@ -134,6 +137,14 @@ struct PresentScript: DashboardCommand {
 
 extension DashboardOptions {
     fileprivate var isResumed: Bool { launch?.resumed != nil }
+
+    /// Throws if the data directory has any contents, because a lesson would overwrite the values on its disks.
+    func requireEmptyDataDirectory() throws {
+        guard let path = clusterOptions.dataDir, !isResumed else { return }
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: Files.expanded(path))) ?? []
+        guard !names.isEmpty else { return }
+        throw Failure("\(path) isn't empty, and a lesson needs new nodes: choose another --data-dir, or leave it out")
+    }
 
     /// Reads lessons or scripts. A resumed run does without the files that are gone, unless it has nothing else.
     fileprivate func read(_ names: [String], with part: (String) throws -> TerminalSession.Part) throws
