@@ -29,6 +29,12 @@ struct ConsoleTests {
         ] { #expect(session.screen.contains(text)) }
     }
 
+    @Test("during a lease, timeout doesn't claim to start an election")
+    func timeoutDuringLease() {
+        enter("option lease on", "get x lease", "timeout \(session.leader % 3 + 1)")
+        #expect(session.screen.contains("starts no election while a lease lasts"))
+    }
+
     @Test("a call that waits says why, and its answer comes into sight")
     func waiting() {
         enter("speed 1/100", "isolate leader", "set a 1 via leader")

@@ -75,6 +75,11 @@ extension NodeAction {
             case .revive: ({ $0.isWiped }, "starts with an empty disk", "start with empty disks")
             case .timeout where nodes.contains { state[$0]?.standing == .leader }:
                 ({ $0.standing == .leader }, "believes that it leads, and ignores that", "believe that they lead")
+            case .timeout where state.settings?.hasLeases == true && state.leader != nil:
+                (
+                    { $0.halted == nil }, "starts no election while a lease lasts",
+                    "start no election while a lease lasts"
+                )
             case .timeout, .snapshot, .freeTimer, .resume:
                 ({ $0.halted != nil }, "has halted, and does nothing", "have halted, and do nothing")
             default: nil
