@@ -9,10 +9,16 @@ extension FrequentQuestion {
         var scores = all.map { Int(query) == $0.number ? Double(all.count) : 0 }
         for word in Set(wanted) {
             let found = vocabularies.indices.filter { vocabularies[$0].contains { matches(word, $0) } }
-            for index in found { scores[index] += 1 / Double(found.count).squareRoot() }
+            for index in found {
+                let isInText = words(in: all[index].text).contains { matches(word, $0) }
+                scores[index] += 1 / Double(found.count).squareRoot() + (isInText ? bonusOverSynonym : 0)
+            }
         }
         return all.indices.filter { scores[$0] > 0 }.sorted { (scores[$1], $0) < (scores[$0], $1) }.map { all[$0] }
     }
+
+    /// Decides between equal scores, in favour of a question whose own text has the word.
+    private static let bonusOverSynonym = 0.01
 
     private static let vocabularies = all.map { words(in: $0.text + " " + $0.synonyms) }
 

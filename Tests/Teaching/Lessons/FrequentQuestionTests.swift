@@ -15,6 +15,9 @@ struct FrequentQuestionTests {
         arguments: [("even", 7), ("4 nodes", 7), ("Byzantine?", 24), ("persisted", 18), ("snaps", 22), ("no-op", 19)])
     func found(query: String, number: Int) { #expect(FrequentQuestion.matching(query).first?.number == number) }
 
+    @Test("a question with the word comes before one that has it only as a synonym")
+    func textBeforeSynonym() { #expect(FrequentQuestion.matching("stale").first?.text.contains("stale") == true) }
+
     @Test("no words list all questions, and unknown words none")
     func none() {
         #expect(FrequentQuestion.matching(" what is ").count == 25)
