@@ -107,7 +107,7 @@ bench: setup-test build ## measure the start, a failover, writes, what the dashb
 	@Tests/Benchmarks/all.sh
 
 bench-peers: setup-peers $(if $(RAFT_TUI),,build) ## compare writes with libraft and etcd
-	@/usr/bin/python3 -B Tests/Benchmarks/peers.py
+	@python3 -B Tests/Benchmarks/peers.py
 
 simulate: build ## run 10,000 simulated clusters with faults
 	@$(BINARY) simulate --seeds 1...10000

@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
 """Compares the writes of raft-tui with those of etcd and libraft. The programs run in turn, each time on a fresh cluster.
 
-usage: peers.py [--seconds 2] [--rounds 5] [--plot FILE] [--raft-tui FILE] [--etcd FILE]
+usage: peers.py [--seconds 2] [--rounds 5] [--raft-tui FILE] [--etcd FILE]
 
-The defaults of these options come from SECONDS, ROUNDS, PLOT, RAFT_TUI and ETCD in the environment.
+The defaults of these options come from SECONDS, ROUNDS, RAFT_TUI and ETCD in the environment.
 
-Clients on a socket: `wrk` writes to three processes of `raft-tui node`, and etcd's Go client to three of etcd. The plot
-shows these runs. Clients in the leader's process: `raft-tui bench` and libraft.
+Clients on a socket: `wrk` writes to three processes of `raft-tui node`, and etcd's Go client to three of etcd.
+Clients in the leader's process: `raft-tui bench` and libraft.
 
 Every client waits for one write before the next, and a value has 64 bytes. Each figure is the median of the rounds, with
 the lowest and the highest in parentheses.
@@ -20,14 +20,12 @@ import os
 import shutil
 import signal
 import socket
-import statistics
 import subprocess
 import sys
 import tempfile
 import time
 import urllib.request
 
-import plot
 from rounds import median_and_range
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -54,7 +52,6 @@ def arguments():
     set_to = os.environ.get
     parser.add_argument("--seconds", type=int, default=set_to("SECONDS") or 2)
     parser.add_argument("--rounds", type=int, default=set_to("ROUNDS") or 5)
-    parser.add_argument("--plot", default=set_to("PLOT") or os.path.join(BUILT, "writes.svg"))
     parser.add_argument("--raft-tui", default=set_to("RAFT_TUI") or os.path.join(ROOT, ".build/release/raft-tui"))
     parser.add_argument("--etcd", default=set_to("ETCD") or os.path.join(ROOT, ".build/etcd-3.5/etcd"))
     return parser.parse_args()
@@ -276,12 +273,6 @@ def main():
     table("Clients on a socket: writes per second", ON_A_SOCKET, rounds, rate, 0)
     table("Clients on a socket: 99th percentile in ms", ON_A_SOCKET, rounds, p99, 1)
     table("Clients in the process: writes per second", IN_THE_PROCESS, rounds, rate, 0)
-    plot.draw(said.plot, CLIENTS, {
-        who: [
-            (clients, statistics.median(map(rate, runs)), statistics.median(map(p99, runs)))
-            for clients in CLIENTS if (runs := rounds[who, clients])]
-        for who in ON_A_SOCKET})
-    print(f"\nThe plot is in {said.plot}")
     for problem in dict.fromkeys(problems):
         print(f"! {problem}")
 

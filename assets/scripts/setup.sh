@@ -31,7 +31,6 @@ collect_peers() {
     has cc || need gcc
     has wrk || need wrk
     collect pip secrets
-    /usr/bin/python3 -c 'import matplotlib' 2>/dev/null || need python3-matplotlib python3-matplotlib python-matplotlib
     has go || need golang-go golang go
     if ! has apt-get; then
         echo "skipping libraft and etcd: they need Debian packages"
