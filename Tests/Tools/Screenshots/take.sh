@@ -51,7 +51,7 @@ sleep 2
 type_line "record $recording"
 began=$(date +%s.%N)
 sleep 0.5
-press_and_note = 'write a value'
+press_and_note '=' 'write a value'
 wait_for 'answered set x'
 sleep 1
 press_and_note X 'kill the leader'
