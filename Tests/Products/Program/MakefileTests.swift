@@ -32,11 +32,11 @@ struct MakefileTests {
         #expect(ending.output == "[][][1]", "\(ending.errors)")
     }
 
-    @Test("make check lists the modules for an unknown one", .long, arguments: ["Pictur", "Picture Program", ".*"])
+    @Test("make check lists the modules for an unknown one", .long, arguments: ["KeyValu", "KeyValue Program", ".*"])
     func unknownModule(name: String) throws {
         let ending = try shell("make -s check MODULE='\(name)'")
         #expect(ending.status != 0)
-        #expect(["'\(name)'", "Basics, ", "HTTPAPI, ", "Picture, "].allSatisfy(ending.errors.contains))
+        #expect(["'\(name)'", "Basics, ", "HTTPAPI, ", "KeyValue, "].allSatisfy(ending.errors.contains))
         #expect(!FileManager.default.fileExists(atPath: checkout.path + "/.build/check"))
     }
 

@@ -65,7 +65,7 @@ struct ManifestTests {
 
     @Test("the build for one module has no other module's tests")
     func oneModule() throws {
-        #expect(try manifest(with: "RAFT_TUI_MODULE=Picture").names(ofType: "test") == ["PictureTests"])
+        #expect(try manifest(with: "RAFT_TUI_MODULE=KeyValue").names(ofType: "test") == ["KeyValueTests"])
     }
 
     @Test("the optimized build has every program that make bench runs")
