@@ -75,23 +75,19 @@ extension NodeAction {
             case .revive: ({ $0.isWiped }, "starts with an empty disk", "start with empty disks")
             case .timeout where nodes.contains { state[$0]?.standing == .leader }:
                 ({ $0.standing == .leader }, "believes that it leads, and ignores that", "believe that they lead")
-            case .timeout where state.settings?.hasLeases == true && state.leader != nil:
-                (
-                    { $0.halted == nil }, "starts no election while a lease lasts",
-                    "start no election while a lease lasts"
-                )
             case .timeout, .snapshot, .freeTimer, .resume:
                 ({ $0.halted != nil }, "has halted, and does nothing", "have halted, and do nothing")
             default: nil
             }
         let exceptions = NodeSet(nodes.filter { state[$0].flatMap { special?.test($0) } ?? false })
-        guard let special, !exceptions.isEmpty else { return usualEffect(on: nodes) }
+        guard let special, !exceptions.isEmpty else { return usualEffect(on: nodes, in: state) }
         let others = nodes.subtracting(exceptions)
         return "\(exceptions.inWords) \(exceptions.count.word(special.one, special.many))"
-            + (others.isEmpty ? "" : "; " + usualEffect(on: others))
+            + (others.isEmpty ? "" : "; " + usualEffect(on: others, in: state))
     }
 
-    private func usualEffect(on nodes: NodeSet) -> String {
+    private func usualEffect(on nodes: NodeSet, in state: ClusterState) -> String {
+        let hasLease = state.settings?.hasLeases == true && state.leader != nil
         let (one, many): (String, String) =
             switch self {
             case .kill: ("is down, and keeps its disk", "are down, and keep their disks")
@@ -105,6 +101,8 @@ extension NodeAction {
             case .salvage: ("starts as the only member of a new cluster", "start new clusters")
             case .pause: ("is paused", "are paused")
             case .resume: ("runs again", "run again")
+            case .timeout where hasLease:
+                ("starts no election while a lease lasts", "start no election while a lease lasts")
             case .timeout: ("starts an election", "start elections")
             case .snapshot: ("takes a snapshot", "take snapshots")
             case .holdTimer: ("starts no election", "start no election")
