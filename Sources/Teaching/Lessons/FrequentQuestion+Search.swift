@@ -10,7 +10,7 @@ extension FrequentQuestion {
         for word in Set(wanted) {
             let found = vocabularies.indices.filter { vocabularies[$0].contains { matches(word, $0) } }
             for index in found {
-                let isInText = words(in: all[index].text).contains { matches(word, $0) }
+                let isInText = ownWords[index].contains { matches(word, $0) }
                 scores[index] += 1 / Double(found.count).squareRoot() + (isInText ? bonusOverSynonym : 0)
             }
         }
@@ -20,6 +20,7 @@ extension FrequentQuestion {
     /// Decides between equal scores, in favour of a question whose own text has the word.
     private static let bonusOverSynonym = 0.01
 
+    private static let ownWords = all.map { words(in: $0.text) }
     private static let vocabularies = all.map { words(in: $0.text + " " + $0.synonyms) }
 
     /// Words that say nothing about a question's topic.
