@@ -54,7 +54,7 @@ struct Frames {
     }
 
     /// Returns the next frame; `nil` if nothing has changed.
-    mutating func next(of screen: Screen, at link: PageLink?, on bench: TaskDriver?) -> JSON? {
+    mutating func next(of screen: Screen, at link: PageLink?, on taskDriver: TaskDriver?) -> JSON? {
         guard isStale || screen.moment.isMoving else { return nil }
         if !screen.moment.needsCells { cells = CellFrames() }
         let frame = JSON(fields: [
@@ -63,7 +63,7 @@ struct Frames {
             "controls": changes(among: screen.controls),
             "pause": !screen.moment.isMoving
                 ? nil : JSON(screen.moment.needsCells ? Frames.pauses.cells : Frames.pauses.scene),
-            "state": isStale ? state(of: screen, at: link, on: bench) : nil,
+            "state": isStale ? state(of: screen, at: link, on: taskDriver) : nil,
         ])
         isStale = false
         wantsLink = false
@@ -77,19 +77,19 @@ struct Frames {
         JSON(parts: parts.filter { sent.updateValue($0.json.text, forKey: $0.name) != $0.json.text })
     }
 
-    private mutating func state(of screen: Screen, at link: PageLink?, on bench: TaskDriver?) -> JSON {
+    private mutating func state(of screen: Screen, at link: PageLink?, on taskDriver: TaskDriver?) -> JSON {
         let events = screen.spokenNews(after: announced)
         announced = events.map { $0.index }.max() ?? announced
         return JSON(fields: [
             "task": JSON(taskAt: screen.moment), "item": screen.moment.courseItem.map { JSON($0) },
-            "archive": bench?.draft.archive.map { JSON($0) }, "isOpen": JSON(screen.isAnythingOpen),
+            "archive": taskDriver?.draft.archive.map { JSON($0) }, "isOpen": JSON(screen.isAnythingOpen),
             "wantsLink": JSON(wantsLink), "isInPane": JSON(screen.moment.isInPane),
             "isLesson": JSON(screen.activeLesson != nil), "link": link.map { JSON($0.description) },
             "typed": screen.typedLine.map { JSON(fields: ["purpose": JSON($0.purpose), "text": JSON($0.text)]) },
             "events": JSON(strings: events.map { $0.text }), "now": screen.spokenHeadline.map { JSON($0) },
             "notice": JSON(screen.moment.run.notice.text),
             "lesson": screen.spokenLesson.map { JSON($0) }, "chosen": screen.chosenLine.map { JSON($0) },
-            "work": bench.map { JSON($0.draft.text) }, "workProblem": bench?.problem.map { JSON($0) },
+            "work": taskDriver.map { JSON($0.draft.text) }, "workProblem": taskDriver?.problem.map { JSON($0) },
             "copied": copied.map { JSON($0) }, "files": JSON(list: files.map { JSON(strings: [$0.name, $0.text]) }),
             "progress": JSON(strings: progress),
         ])

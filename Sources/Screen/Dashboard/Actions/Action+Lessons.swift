@@ -54,7 +54,8 @@ extension Action {
             }
             if $0.wouldSkipQuestion { return "skip" }
             if $0.isAsking, activeLesson.guess != nil, $0.chosenCommand == nil { return "show the answer" }
-            return activeLesson.typed != nil ? nil : activeLesson.isWorking ? "hurry" : "next"
+            guard activeLesson.typed == nil else { return nil }
+            return activeLesson.isWorking ? "hurry" : "next"
         }
         .label(.statusLine) { $0.isFrozen && $0.activeLesson?.isPresenting == true ? "next" : nil }
         .label(.help) { $0.activeLesson?.isWorking == true ? "Hurry to the end of this step" : "Go to the next step" }

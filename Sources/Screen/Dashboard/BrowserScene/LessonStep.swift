@@ -49,9 +49,8 @@ package struct LessonStep: Hashable, Sendable {
             let score = ending.isTrouble ? nil : moment.plan.score(in: activeLesson.name)
             text = moment.run.spokenNames.put(into: ending.text) + (score.map { " " + $0 } ?? "")
             isTrouble = ending.isTrouble
-            let next =
-                activeLesson.isSilent || activeLesson.subject.isAnswer || ending.isTrouble || moment.test != nil
-                ? nil : moment.nextItem
+            let isOrdinaryLesson = !activeLesson.isSilent && !activeLesson.subject.isAnswer && moment.test == nil
+            let next = isOrdinaryLesson && !ending.isTrouble ? moment.nextItem : nil
             remark = next.map { "The next \($0.noun) is \"\($0.title)\"." } ?? ""
             if next != nil, moment.endsCore { remark = "This was the last lesson of the course's core." }
         } else {
@@ -63,7 +62,8 @@ package struct LessonStep: Hashable, Sendable {
                         text: text, isRight: isAnswered && question.answer == index + 1,
                         isGuess: moment.markedChoice == index + 1)
                 }
-                takesGuess = !isAnswered && activeLesson.isAtLatest && activeLesson.isPresenting && !moment.isPast
+                let waitsAtThisStep = activeLesson.isAtLatest && activeLesson.isPresenting
+                takesGuess = waitsAtThisStep && !isAnswered && !moment.isPast
             }
         }
     }

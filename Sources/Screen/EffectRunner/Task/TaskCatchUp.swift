@@ -35,11 +35,15 @@ struct TaskCatchUp {
     /// The cluster's time up to which the script has been simulated.
     var end: Instant { incrementalGrader.attempt.cluster.now }
 
-    var phase: TaskState.Phase { !incrementalGrader.isPlayed ? .replaying : pendingEvents.isOver ? .resting : .moving }
+    var phase: TaskState.Phase {
+        guard incrementalGrader.isPlayed else { return .replaying }
+        return pendingEvents.isOver ? .resting : .moving
+    }
 
     /// Returns the nanoseconds until the next advance, at this rate of the clock; `nil` if all is done.
     func delay(at rate: Double) -> Int64? {
-        !incrementalGrader.isDone ? 0 : pendingEvents.isOver ? nil : pendingEvents.delay(at: rate)
+        guard incrementalGrader.isDone else { return 0 }
+        return pendingEvents.isOver ? nil : pendingEvents.delay(at: rate)
     }
 
     /// Returns the events for the screen at a real time.
